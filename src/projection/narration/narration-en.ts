@@ -221,9 +221,9 @@ export const english = (servers: Servers): Templates => ({
   IsrChangeRefused: (event) =>
     say`Broker ${event.brokerId}’s ISR change for ${partitionName(event)} was rejected: ${span('out', event.error)}.`,
   IsrShrunk: (event) =>
-    say`The leader, broker ${event.brokerId}, got confirmation that broker ${idList(event.removed, '?')} left the ISR for ${partitionName(event)}: [${span('isr', idList(event.isr, 'empty'))}].`,
+    say`The leader, broker ${event.brokerId}, got confirmation that ${brokers(event.removed)} left the ISR for ${partitionName(event)}: [${span('isr', idList(event.isr, 'empty'))}].`,
   IsrExpanded: (event) =>
-    say`The leader, broker ${event.brokerId}, got confirmation that broker ${idList(event.added, '?')} joined the ISR for ${partitionName(event)}: [${span('isr', idList(event.isr, 'empty'))}].`,
+    say`The leader, broker ${event.brokerId}, got confirmation that ${brokers(event.added)} joined the ISR for ${partitionName(event)}: [${span('isr', idList(event.isr, 'empty'))}].`,
   RequestRefused: (event) =>
     say`Broker ${event.brokerId} rejected a ${event.api} request from ${event.from} for ${event.topic === '' ? 'an unknown topic' : partitionName(event)}: ${span('out', event.error)}${reasonOf(event.error, errorReasonsEn, event.api)}.`,
   ControlRequestRefused: (event) =>
@@ -265,9 +265,9 @@ export const english = (servers: Servers): Templates => ({
   IsrChanged: (event) => {
     const { removed, added } = isrChange(event);
     if (removed.length > 0 && added.length === 0)
-      return say`The ISR for ${partitionName(event)} shrank to [${span('isr', idList(event.isr, 'empty'))}]: ${span('out', `broker ${idList(removed, '?')}`)} was removed.`;
+      return say`The ISR for ${partitionName(event)} shrank to [${span('isr', idList(event.isr, 'empty'))}]: ${span('out', brokers(removed))} ${removed.length === 1 ? 'was' : 'were'} removed.`;
     if (added.length > 0 && removed.length === 0)
-      return say`The ISR for ${partitionName(event)} expanded to [${span('isr', idList(event.isr, 'empty'))}]: ${span('isr', `broker ${idList(added, '?')}`)} caught up.`;
+      return say`The ISR for ${partitionName(event)} expanded to [${span('isr', idList(event.isr, 'empty'))}]: ${span('isr', brokers(added))} caught up.`;
     if (removed.length === 0)
       return say`The ISR for ${partitionName(event)} is still [${span('isr', idList(event.isr, 'empty'))}].`;
     return say`The ISR for ${partitionName(event)} changed from [${idList(event.previousIsr, 'empty')}] to [${span('isr', idList(event.isr, 'empty'))}].`;

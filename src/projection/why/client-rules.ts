@@ -1,5 +1,5 @@
 import type { ProducerBatch, ProducerState } from '../../engine/client/producer/producer-state.ts';
-import { mapEntries, mapValues } from '../../engine/kernel/persistent-map.ts';
+import { mapValues } from '../../engine/kernel/persistent-map.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
 import type { ProducerView } from '../machines-view.ts';
 import type { PartitionKey } from '../view.ts';
@@ -16,6 +16,7 @@ import {
 import { isRequest, lastStepOf, lastLeaderOrIsrEvent, partitionOf, replicaOn } from './evidence.ts';
 import { fencedProducer, isFence } from './fence-rules.ts';
 import { leaderlessSteps } from './leader-rules.ts';
+import { throttleStep } from './quota-rule.ts';
 import { appendChain } from './record-causes.ts';
 import { explainRequest, RETRIED_US } from './rejection-rules.ts';
 import { downtimeCause } from './unreachability.ts';
@@ -69,29 +70,30 @@ interface WaitingBatch {
   readonly batch: ProducerBatch;
   /** The broker that the batch was sent to, or null if it has not been sent. */
   readonly nodeId: number | null;
+  /** The records of all unacknowledged batches for the same partition. */
+  readonly count: number;
 }
 
 function oldestBatch(state: ProducerState): WaitingBatch | null {
-  const sent = mapValues(state.requests).flatMap(({ nodeId, batches }) =>
-    batches.map((batch): WaitingBatch => ({ batch, nodeId })),
-  );
-  const queued = mapEntries(state.queues).flatMap(([, batches]) =>
-    batches.map((batch): WaitingBatch => ({ batch, nodeId: null })),
-  );
-  return [...sent, ...queued].reduce<WaitingBatch | null>(
-    (oldest, one) => (oldest === null || one.batch.createdUs < oldest.batch.createdUs ? one : oldest),
-    null,
-  );
+  const waiting = [
+    ...mapValues(state.requests).flatMap(({ nodeId, batches }) => batches.map((batch) => ({ batch, nodeId }))),
+    ...mapValues(state.queues).flatMap((batches) => batches.map((batch) => ({ batch, nodeId: null }))),
+  ];
+  const [oldest] = waiting.toSorted((a, b) => a.batch.createdUs - b.batch.createdUs);
+  if (oldest === undefined) return null;
+  const count = waiting
+    .filter(({ batch }) => batch.topic === oldest.batch.topic && batch.partition === oldest.batch.partition)
+    .reduce((sum, { batch }) => sum + batch.records.length, 0);
+  return { ...oldest, count };
 }
 
 function waitingBatchSteps(
   context: ExplanationContext,
   host: string,
-  { batch, nodeId }: WaitingBatch,
+  { batch, nodeId, count }: WaitingBatch,
 ): readonly WhyStep[] {
   const key: PartitionKey = `${batch.topic}-${batch.partition}`;
   const partition = partitionOf(context, key);
-  const count = batch.records.length;
   const sent = lastStepOf(context, host, ({ input }) => input.type === 'processTimer' || input.type === 'command');
   const waits = factStep(context, { type: 'recordsWait', client: host, count, key }, { host, key, by: sent });
   if (partition === null) return [waits];
@@ -107,7 +109,9 @@ function waitingBatchSteps(
     ];
   const cut = unreachabilityChain(context, leaderHost, context.world.nowUs, [host]);
   if (cut.length > 0) return [waits, ...cut];
-  if (nodeId === null) return [waits, factStep(context, { type: 'lingers', client: host }, { host, key, by: sent })];
+  const throttled = throttleStep(context, host, { brokerId: leader, key });
+  if (nodeId === null)
+    return [waits, throttled ?? factStep(context, { type: 'lingers', client: host }, { host, key, by: sent })];
   const arrival = lastStepOf(context, leaderHost, (step) =>
     isRequest(step, { from: rankOf(context, host), api: 'Produce' }),
   );
@@ -116,15 +120,16 @@ function waitingBatchSteps(
   if (required === null || required <= highWatermark)
     return [
       waits,
-      withRequest(
-        context,
-        factStep(
+      throttled ??
+        withRequest(
           context,
-          { type: 'requestAt', client: host, brokerId: leader, key },
-          { host: leaderHost, key, by: arrival },
+          factStep(
+            context,
+            { type: 'requestAt', client: host, brokerId: leader, key },
+            { host: leaderHost, key, by: arrival },
+          ),
+          host,
         ),
-        host,
-      ),
     ];
   const parked = factStep(
     context,

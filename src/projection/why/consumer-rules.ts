@@ -12,6 +12,7 @@ import {
   type ExplanationContext,
 } from './explanation-context.ts';
 import { leaderlessSteps } from './leader-rules.ts';
+import { throttleStep } from './quota-rule.ts';
 import { downtimeCause } from './unreachability.ts';
 import { unreachabilityChain, causalChainOf } from './causal-chain.ts';
 import { highWatermarkSteps } from './high-watermark-rules.ts';
@@ -253,7 +254,7 @@ function uncommittedCount({ view }: ExplanationContext, { key }: PositionView): 
   return replica === undefined ? 0 : replica.logEndOffset - replica.highWatermark;
 }
 
-/** Explains lag that is not due to processing: the leader is unreachable, or the records are in flight. */
+/** Explains lag that is not due to processing: the leader is unreachable, a quota applies, or the records are in flight. */
 function fetchOf(context: ExplanationContext, host: string, key: string): readonly WhyStep[] {
   const partition = partitionOf(context, key);
   const leaderHost = context.view.brokers.find((broker) => broker.brokerId === partition?.leader)?.host;
@@ -262,6 +263,8 @@ function fetchOf(context: ExplanationContext, host: string, key: string): readon
     return leaderlessSteps(context, partition);
   const cut = unreachabilityChain(context, leaderHost, context.world.nowUs, [host]);
   if (cut.length > 0) return cut;
+  const throttled = throttleStep(context, host, { brokerId: partition.leader ?? -1, key });
+  if (throttled !== null) return [throttled];
   const message = context.view.messages.find((one) => one.api === 'Fetch' && (one.from === host || one.to === host));
   const by = lastStepOf(context, leaderHost, ({ traces }) =>
     traces.some(({ event }) => event.type === 'HighWatermarkAdvanced'),

@@ -224,6 +224,7 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
       say`${pluralize(fact.count, 'record')} for ${fact.key} ${fact.count === 1 ? 'is' : 'are'} not acknowledged yet.`,
     awaitsCoordinator: (fact) =>
       say`It is waiting for the coordinator of ${fact.transactionalId} to respond to ${fact.operation}, and cannot send records until then.`,
+    throttled: (fact) => say`${Leader(fact.brokerId)} is throttling it, because its client.id has exceeded a quota.`,
     lingers: () => say`The batch is waiting for more records (linger.ms), for an in-flight request, or for a retry.`,
     allAcknowledged: (fact) =>
       fact.count === 0
@@ -290,13 +291,13 @@ export const whyEnglish = (servers: Servers): WhyTemplates => ({
     IsrChanged: (event) => {
       const { removed, added } = isrChange(event);
       if (removed.length > 0)
-        return say`The ISR for ${partitionName(event)} shrank to ${isr(event.isr)}: broker ${idList(removed, '?')} was removed.`;
-      return say`The ISR for ${partitionName(event)} became ${isr(event.isr)}${added.length === 0 ? '' : `: broker ${idList(added, '?')} was added`}.`;
+        return say`The ISR for ${partitionName(event)} shrank to ${isr(event.isr)}: ${brokers(removed)} ${removed.length === 1 ? 'was' : 'were'} removed.`;
+      return say`The ISR for ${partitionName(event)} became ${isr(event.isr)}${added.length === 0 ? '' : `: ${brokers(added)} ${added.length === 1 ? 'was' : 'were'} added`}.`;
     },
     IsrChangeRequested: (event) =>
       event.change === 'expand'
         ? say`Broker ${idList(event.replicas, '?')} had caught up, and ${leader(event.brokerId)} asked to add it to the ISR.`
-        : say`${Leader(event.brokerId)} asked to remove broker ${idList(event.replicas, '?')} from the ISR.`,
+        : say`${Leader(event.brokerId)} asked to remove ${brokers(event.replicas)} from the ISR.`,
     BecameLeader: (event) => say`${Leader(event.brokerId)} became the leader in leader epoch ${event.leaderEpoch}.`,
     BecameFollower: (event) => say`Broker ${event.brokerId} became a follower of ${leader(event.leader)}.`,
     LeaderEpochRaised: (event) =>

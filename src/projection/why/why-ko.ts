@@ -224,6 +224,8 @@ export const whyKorean = (servers: Servers): WhyTemplates => ({
     recordsWait: (fact) => koreanSentence`${fact.key}(으)로 보낼 레코드 ${fact.count}개가 아직 ack를 받지 못했습니다.`,
     awaitsCoordinator: (fact) =>
       koreanSentence`${fact.transactionalId}의 코디네이터가 ${fact.operation}에 답하기를 기다립니다. 그 전에는 레코드를 보내지 않습니다.`,
+    throttled: (fact) =>
+      koreanSentence`client.id가 할당량(quota)을 넘어서 ${leader(fact.brokerId)}(이)가 스로틀링하고 있습니다.`,
     lingers: () =>
       koreanSentence`배치가 차기를 기다리거나(linger.ms), 앞선 요청이 끝나기를, 또는 재시도할 때를 기다립니다.`,
     allAcknowledged: (fact) =>

@@ -347,6 +347,7 @@ export type ClientFact =
       readonly highWatermark: Offset;
     }
   | { readonly type: 'recordsWait'; readonly client: HostName; readonly count: number; readonly key: PartitionKey }
+  | { readonly type: 'throttled'; readonly client: HostName; readonly brokerId: BrokerId }
   | { readonly type: 'lingers'; readonly client: HostName }
   /** A transactional producer's call is blocked until its coordinator responds. */
   | { readonly type: 'awaitsCoordinator'; readonly transactionalId: string; readonly operation: string }
