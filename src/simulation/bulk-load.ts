@@ -12,11 +12,11 @@ import { pick, type Prng } from './prng.ts';
 /** The topic that receives bursts of large records. They would not fit in the stable topic's small segments. */
 const BULK_TOPIC = 'uploads';
 export const BULK_PRODUCERS = ['uploader-1', 'uploader-2'];
-export const BULK_READER = 'downloader';
+export const BULK_CONSUMER = 'downloader';
 /** The smallest machines can replicate this many bursts well within the time that healing allows. */
 const MAX_BURSTS = 4;
 
-/** Adds the bulk topic, its reader, and its producers, which are idle until a burst. */
+/** Adds the bulk topic, its consumer, and its producers, which are idle until a burst. */
 export function withBulkClients(cluster: ClusterSpec, prng: Prng): ClusterSpec {
   const { replicationFactor = 1, configs = {} } = cluster.topics[0] ?? {};
   const topic = {
@@ -28,7 +28,7 @@ export function withBulkClients(cluster: ClusterSpec, prng: Prng): ClusterSpec {
       'segment.bytes': pick(prng, ['1048576', '1073741824']),
     },
   };
-  const readerConfigs = {
+  const consumerConfigs = {
     'auto.offset.reset': 'earliest',
     'metadata.max.age.ms': '15000',
     // As in Kafka, a consumer never gets a response that takes longer than its request.timeout.ms.
@@ -38,7 +38,7 @@ export function withBulkClients(cluster: ClusterSpec, prng: Prng): ClusterSpec {
     ...cluster,
     topics: [...cluster.topics, topic],
     producers: [...cluster.producers, ...BULK_PRODUCERS.map((name) => ({ name, config: bulkProducer(prng) }))],
-    consumers: [...cluster.consumers, { name: BULK_READER, config: { topic: BULK_TOPIC, configs: readerConfigs } }],
+    consumers: [...cluster.consumers, { name: BULK_CONSUMER, config: { topic: BULK_TOPIC, configs: consumerConfigs } }],
   };
 }
 
@@ -72,10 +72,10 @@ export function burst({ world, prng }: Pick<Aim, 'world' | 'prng'>): Fault {
   return { commands: [{ type: 'alterProducer', client, workload }], undo: [] };
 }
 
-/** Pauses the bulk reader, or makes it read a partition again, from pages that may have been evicted. */
-export function bulkReaderFault({ prng }: Aim): Fault {
-  const replay: Command = { type: 'seek', client: BULK_READER, topic: BULK_TOPIC, partition: 0, to: 'earliest' };
-  return pick(prng, [pause(BULK_READER), { commands: [replay], undo: [] }]);
+/** Pauses the bulk consumer, or makes it read a partition again, from pages that may have been evicted. */
+export function bulkConsumerFault({ prng }: Aim): Fault {
+  const replay: Command = { type: 'seek', client: BULK_CONSUMER, topic: BULK_TOPIC, partition: 0, to: 'earliest' };
+  return pick(prng, [pause(BULK_CONSUMER), { commands: [replay], undo: [] }]);
 }
 
 function workloadChanges({ commands }: World): { readonly client: string; readonly isBurst: boolean }[] {
@@ -86,33 +86,33 @@ function workloadChanges({ commands }: World): { readonly client: string; readon
   );
 }
 
-/** Returns the commands that end the bursts, and that resume the bulk reader. */
+/** Returns the commands that end the bursts, and that resume the bulk consumer. */
 export function endBulkLoad(world: World): Command[] {
   const changes = workloadChanges(world);
   const busy = BULK_PRODUCERS.filter((client) => changes.findLast((change) => change.client === client)?.isBurst);
-  const isPaused = runnerOf(world, BULK_READER)?.state.process.status === 'paused';
+  const isPaused = runnerOf(world, BULK_CONSUMER)?.state.process.status === 'paused';
   return [
     ...busy.map((client): Command => ({ type: 'alterProducer', client, workload: { recordsPerSecond: 0 } })),
-    ...(isPaused ? [{ type: 'resumeProcess', machine: BULK_READER } as const] : []),
+    ...(isPaused ? [{ type: 'resumeProcess', machine: BULK_CONSUMER } as const] : []),
   ];
 }
 
 /** Checks that the bulk producers have freed their buffers, and that the consumer has reached the end of each partition. */
 export function unfinishedBulkLoad(world: World): string[] {
   const stateOf = (host: string) => runnerOf(world, host)?.state.process.state;
-  const reader = consumerInProcess(stateOf(BULK_READER));
+  const consumer = consumerInProcess(stateOf(BULK_CONSUMER));
   const busy = BULK_PRODUCERS.filter((host) => {
     const producer = producerInProcess(stateOf(host));
     return producer !== null && producer.usedBytes + producer.blocked.length > 0;
   });
   const unread = clusterImage(world).partitions.filter(({ topic, key, leader }) => {
-    if (reader === null || topic !== BULK_TOPIC || leader === null) return false;
+    if (consumer === null || topic !== BULK_TOPIC || leader === null) return false;
     const replicas = brokerInProcess(stateOf(brokerHost(leader)))?.partitions;
     const highWatermark = (replicas && mapGet(replicas, key)?.log.highWatermark) ?? 0;
-    return (mapGet(reader.partitions, key)?.position ?? 0) < highWatermark;
+    return (mapGet(consumer.partitions, key)?.position ?? 0) < highWatermark;
   });
   return [
     ...busy.map((host) => `${host} still has records in its buffer after healing`),
-    ...unread.map(({ key }) => `${BULK_READER} has not read all of ${key} after healing`),
+    ...unread.map(({ key }) => `${BULK_CONSUMER} has not read all of ${key} after healing`),
   ];
 }

@@ -1,5 +1,5 @@
 import type { ClusterSpec } from '../engine/world/scenario.ts';
-import { BULK_PRODUCERS, BULK_READER } from './bulk-load.ts';
+import { BULK_PRODUCERS, BULK_CONSUMER } from './bulk-load.ts';
 import type { Aim, Fault } from './faults.ts';
 import { oneIn, pick, type Prng } from './prng.ts';
 
@@ -22,7 +22,7 @@ export function withSharedClientIds(cluster: ClusterSpec, prng: Prng): ClusterSp
 
 /** Sets, changes or removes the default quotas, or those of one client id. */
 export function quotaChange({ world, prng }: Pick<Aim, 'world' | 'prng'>): Fault {
-  const bulkIds = [null, null, ...BULK_PRODUCERS, BULK_READER];
+  const bulkIds = [null, null, ...BULK_PRODUCERS, BULK_CONSUMER];
   const clients = world.topology.hosts.filter((_, rank) => world.topology.roles[rank]?.includes('client') === true);
   const clientId = pick(prng, oneIn(prng, 2) ? bulkIds : clients);
   const isBulk = bulkIds.includes(clientId);

@@ -25,7 +25,7 @@ import type { TraceRecord } from '../engine/machine/contract.ts';
 import { exempt, type Exemption, isForLostData } from '../engine/invariants/exemptions.ts';
 import { recoverWithoutRepair } from './swarm-recovery.ts';
 import { overfullQueues } from './bounded-queues.ts';
-import { bulkReaderFault, burst } from './bulk-load.ts';
+import { bulkConsumerFault, burst } from './bulk-load.ts';
 import type { FaultSource } from './faults.ts';
 import { quotaChange } from './quota-faults.ts';
 import { hasBursts, swarmLimitsOf, withLimits, type SwarmLimits } from './swarm-limits.ts';
@@ -127,7 +127,7 @@ function faultsUnderLoad(
   const prng = createPrng(seed, 'swarm-load');
   const length = Math.ceil(settings.faults.length / 2);
   const quotaSources = hasQuotas ? [quotaChange, quotaChange, quotaChange] : [];
-  const loadSources = Array.from({ length }, () => pick(prng, [burst, burst, bulkReaderFault, ...quotaSources]));
+  const loadSources = Array.from({ length }, () => pick(prng, [burst, burst, bulkConsumerFault, ...quotaSources]));
   return (host) => {
     const { world } = host.player;
     for (const source of [...quotaSources, burst])

@@ -132,7 +132,7 @@ describe('records from commands', () => {
     wait(10);
     issue({ type: 'stopProcess', machine: CLIENT });
     wait(50);
-    expect(stateOf()).toMatchObject({ successor: 'nobody', failed: 0 });
+    expect(stateOf()).toMatchObject({ successor: 'exit', failed: 0 });
   });
 });
 

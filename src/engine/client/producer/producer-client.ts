@@ -74,7 +74,7 @@ export function runProducer(work: Work): void {
   if (mayResumeCalls(work)) return runProducer(work);
   if (work.state.successor === null || !hasSentAll(work)) return;
   if (abortOpenTransaction(work)) return runProducer(work);
-  if (work.state.successor === 'nobody') {
+  if (work.state.successor === 'exit') {
     work.scope.effects.push({ type: 'exit', code: 143, reason: 'SIGTERM' });
     return;
   }

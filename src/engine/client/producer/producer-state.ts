@@ -272,8 +272,8 @@ export interface ProducerState {
   readonly workloadSinceUs: InstantUs;
   /** The number of transactions begun, and the number of records in the latest. */
   readonly inTransaction: { readonly count: number; readonly recordCount: number };
-  /** Set while the producer is closing: the replacement's config, or `nobody` if the process exits. */
-  readonly successor: ProducerConfig | 'nobody' | null;
+  /** Set while the producer is closing: the replacement's config, or `exit` if the process exits. */
+  readonly successor: ProducerConfig | 'exit' | null;
   /**
    * The workload schedule, in which record n is due n intervals after `sinceUs`. It is null before the first record.
    */

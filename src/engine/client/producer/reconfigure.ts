@@ -10,7 +10,7 @@ import { restartSchedule } from './workload.ts';
 
 /** This applies a new workload immediately and starts closing the producer if any config differs. */
 export function alter(work: Work, { config, fromFirstLine }: AlterProducerCommand): void {
-  if (work.state.successor === 'nobody') return;
+  if (work.state.successor === 'exit') return;
   const before = work.state.successor ?? work.state.config;
   restartSchedule(work);
   work.state.config = { ...work.state.config, workload: config.workload };
@@ -29,7 +29,7 @@ export function alter(work: Work, { config, fromFirstLine }: AlterProducerComman
  * `delivery.timeout.ms`, and blocked send() calls fail.
  */
 export function terminate(work: Work): void {
-  work.state.successor = 'nobody';
+  work.state.successor = 'exit';
   failAllBlocked(work);
   rejectDeferredCalls(work);
 }

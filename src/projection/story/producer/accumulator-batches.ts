@@ -155,7 +155,7 @@ function insideOf(context: Context, held: readonly ProducerBatch[]): SenderInsid
             on: isMemoryExhausted({ state }) ? 'memory' : 'metadata',
             untilUs: first.sinceUs + msToUs(state.settings.maxBlockMs),
           },
-    closing: successor === null ? null : successor === 'nobody' ? 'exit' : 'restart',
+    closing: successor === null ? null : successor === 'exit' ? 'exit' : 'restart',
     restart: restartOf(state),
     fatalError: manager?.state === 'FATAL_ERROR' ? (manager.lastError?.error ?? null) : null,
   };
