@@ -25,7 +25,8 @@ export function advanceSockets(draft: Draft): void {
 
 /** Sends what the changed sockets have buffered. Returns whether that ran the process, which may have written more. */
 function sendChanged(draft: Draft): boolean {
-  for (const id of draft.changedBuffers?.keys() ?? []) {
+  for (const [id, { outgoing }] of draft.changedBuffers ?? []) {
+    if (outgoing.length === 0) continue;
     const writtenCount = sendBuffered(draft, id);
     for (let i = 0; i < writtenCount; i++) reportWritten(draft, id);
     if (writtenCount > 0) return true;

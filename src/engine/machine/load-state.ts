@@ -1,3 +1,4 @@
+import { emptyMap, type PersistentMap } from '../kernel/persistent-map.ts';
 import type { InstantUs } from '../kernel/units.ts';
 import type { WireMessage } from '../protocol/wire.ts';
 import type { Packet } from './packet.ts';
@@ -10,7 +11,7 @@ export interface Load {
   /** The sockets with a complete message that the process is not ready to read, oldest first. */
   readonly unreadSockets: readonly number[];
   /** The totals of the completed requests, by their name in Kafka's RequestMetrics, such as `FetchFollower`. */
-  readonly requests: Readonly<Record<string, RequestTotals>>;
+  readonly requests: PersistentMap<RequestTotals>;
 }
 
 export type CardSide = 'in' | 'out';
@@ -99,7 +100,7 @@ export const NO_LOAD: Load = {
   out: IDLE_CARD,
   threads: { queue: [], running: [], updatedUs: 0, busyUs: 0, diskWaitUs: 0 },
   unreadSockets: [],
-  requests: {},
+  requests: emptyMap(),
 };
 
 /** Returns a load with some fields replaced. */

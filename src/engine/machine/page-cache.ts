@@ -39,7 +39,7 @@ function withUsed(ranges: readonly CachedRange[], used: CachedRange, maxPages: n
   let { from, to } = used;
   const others: CachedRange[] = [];
   for (const range of ranges) {
-    if (range.path !== path || range.to < used.from || range.from > used.to) others.push(range);
+    if (range.to < used.from || range.from > used.to || range.path !== path) others.push(range);
     else if (Math.max(to, range.to) - Math.min(from, range.from) <= maxPages) {
       from = Math.min(from, range.from);
       to = Math.max(to, range.to);

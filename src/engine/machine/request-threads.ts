@@ -1,3 +1,4 @@
+import { mapGet, mapSet } from '../kernel/persistent-map.ts';
 import { msToUs, type InstantUs } from '../kernel/units.ts';
 import type { RequestFrame } from '../protocol/wire.ts';
 import { EVENT_CLASS, type Packet } from './contract.ts';
@@ -89,7 +90,7 @@ export function finishRequest(draft: Draft, socket: number): void {
   const respondedUs = expectsResponse ? Math.max(handledUs, buffers.request.respondedUs) : handledUs;
   buffers.request = null;
   const { requests } = draft.state.load;
-  const before = requests[name];
+  const before = mapGet(requests, name);
   const totals = {
     count: (before?.count ?? 0) + 1,
     queueUs: (before?.queueUs ?? 0) + startedUs - readUs,
@@ -97,7 +98,7 @@ export function finishRequest(draft: Draft, socket: number): void {
     remoteUs: (before?.remoteUs ?? 0) + respondedUs - handledUs,
     sendUs: (before?.sendUs ?? 0) + Math.max(0, draft.nowUs - respondedUs),
   };
-  draft.state.load = changedLoad(draft.state.load, { requests: { ...requests, [name]: totals } });
+  draft.state.load = changedLoad(draft.state.load, { requests: mapSet(requests, name, totals) });
 }
 
 function changeRequest(draft: Draft, socket: number, times: Partial<RequestTimes>): RequestTimes | null {

@@ -102,7 +102,7 @@ function leadersIn(world: World): Leaders {
 
 function brokerCounters({ load, disk }: MachineState, nowUs: InstantUs): BrokerSample['counters'] {
   const { readBusyUs, writeBusyUs, throttledUs, flushWaitUs, readWaitUs } = disk.counters;
-  const produce = load.requests['Produce'];
+  const produce = mapGet(load.requests, 'Produce');
   return {
     networkInUs: cardBusyUs(load.in, nowUs),
     networkOutUs: cardBusyUs(load.out, nowUs),

@@ -1,5 +1,5 @@
 import { sendTimesAt } from '../../engine/client/producer/send-times.ts';
-import { mapValues } from '../../engine/kernel/persistent-map.ts';
+import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { threadsBusyUs, type Load } from '../../engine/machine/load-state.ts';
 import {
   brokerInProcess,
@@ -60,7 +60,7 @@ function heldRequestCount(process: ProcessState | null): number {
 
 function countRequests(counts: Counts, before: Reading, now: Reading): void {
   for (const name of TIMED_REQUESTS) {
-    const [from = NO_REQUESTS, to = NO_REQUESTS] = [before.requests[name], now.requests[name]];
+    const [from = NO_REQUESTS, to = NO_REQUESTS] = [mapGet(before.requests, name), mapGet(now.requests, name)];
     countRequestTimes(counts, name, {
       count: to.count - from.count,
       queueUs: to.queueUs - from.queueUs,
