@@ -257,6 +257,17 @@ describe('read-committed', () => {
       expect(found(...late, complete)).toBe(true);
     });
 
+    test('requires nothing once a new transaction coordinator lacks committed records, and so may abort', () => {
+      const state = { topic: '__transaction_state' };
+      const stored = [elected, leads, appended(0, null), committedUpTo(1)].map((event) => ({ ...event, ...state }));
+      const takeover = (logEndOffset: number): Event[] => [
+        { ...elected, ...state, leaderEpoch: 1 },
+        { ...leads, ...state, leaderEpoch: 1, logEndOffset },
+      ];
+      expect(found(...stored, begun, sent, decided, committed, ...takeover(0), begun, sent)).toBe(false);
+      expect(found(...stored, begun, sent, decided, committed, ...takeover(1), begun, sent)).toBe(true);
+    });
+
     test('requires a new coordinator to load them before it accepts the next ones', () => {
       const moved = [begun, sent, { ...leads, topic: '__consumer_offsets' }, decided, committed, begun, complete];
       const loaded = (offset: number): Event => ({
