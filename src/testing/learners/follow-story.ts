@@ -64,7 +64,9 @@ export async function followStory(
   check(endUs !== null, 'a story ends', story);
   for (const headline of shown)
     check(isReadable(headline), 'a headline can be read while it is shown', `${headline.headline}\n${story}`);
-  checkCoverage(before, clusterImage(session.shown.world()), story);
+  // The cluster may have changed during the last frame.
+  const { headline, detail } = reportOf({ ...playground.store.getState(), ...session.peek() });
+  checkCoverage(before, clusterImage(session.shown.world()), `${story}\n  At the end: ${headline} [${detail}]`);
   return shown;
 }
 

@@ -1,5 +1,5 @@
 import { importanceOf } from '../../narration/narrate.ts';
-import type { EventView } from '../../view.ts';
+import type { EventView, View } from '../../view.ts';
 
 /** A server that leaves the quorum closes its connections immediately, so a later disconnect has another cause. */
 const AFTERMATH_US = 2_000_000;
@@ -17,6 +17,19 @@ export function isAftermath(events: readonly EventView[], index: number): boolea
     if (before.event.type === 'ZooKeeperLeaderEstablished') return false;
   }
   return false;
+}
+
+/** Returns whether a broker that the supervisor restarted has exited for a reason that it has had since the latest action. */
+export function repeatsExit({ events, brokers, commands }: View, { id, host, event }: EventView): boolean {
+  if (event.type !== 'ProcessExited' || !brokers.some((broker) => broker.host === host)) return false;
+  const first = events.find(
+    (other) =>
+      other.atUs >= (commands.action?.atUs ?? 0) &&
+      other.host === host &&
+      other.event.type === 'ProcessExited' &&
+      other.event.reason === event.reason,
+  );
+  return first !== undefined && first.id < id;
 }
 
 /**

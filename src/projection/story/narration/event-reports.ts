@@ -8,7 +8,7 @@ import { controllerIdOf, partitionName } from '../../narration/format.ts';
 import { importanceOf, narrate } from '../../narration/narrate.ts';
 import { headlineAndDetail } from '../../narration/sentence.ts';
 import type { DisplayEvent, EventView, View } from '../../view.ts';
-import { followsFailure, isAftermath } from './consequences.ts';
+import { followsFailure, isAftermath, repeatsExit } from './consequences.ts';
 import {
   RECENT_US,
   since,
@@ -53,8 +53,8 @@ export function eventReports(input: NarrationInput): readonly Report[] {
     const entry = events[i];
     if (entry === undefined || entry.atUs < nowUs - 2 * RECENT_US) break;
     const priority = priorityOf(entry, input);
-    if (priority !== undefined && !latest.has(priority) && !isAftermath(events, i) && !followsFailure(events, i))
-      latest.set(priority, entry);
+    if (priority === undefined || latest.has(priority)) continue;
+    if (!isAftermath(events, i) && !followsFailure(events, i) && !repeatsExit(view, entry)) latest.set(priority, entry);
   }
   return [...latest]
     .filter(([, entry]) => isStillTrue(entry, view))

@@ -212,11 +212,13 @@ function divergenceOf({ view }: SituationInput, { key }: PartitionView): Diverge
   for (const { brokerId, process, processSinceUs, replicas } of view.brokers) {
     const offset = replicas.find((replica) => replica.key === key)?.divergedFrom ?? null;
     if (offset === null || (process !== 'running' && process !== 'starting')) continue;
-    const election = view.events.findLast(
-      (entry) => entry.event.type === 'LeaderElected' && partitionOf(entry) === key,
+    // A broker truncates only after the controller has told it of the new leader.
+    const change = view.events.findLast(
+      (entry) =>
+        (entry.event.type === 'LeaderElected' && partitionOf(entry) === key) ||
+        (entry.event.type === 'BrokerStartupHandled' && entry.event.brokerIds.includes(brokerId)),
     );
-    const isSettled =
-      process === 'running' && view.nowUs - Math.max(processSinceUs, election?.atUs ?? 0) > TRUNCATION_US;
+    const isSettled = process === 'running' && view.nowUs - Math.max(processSinceUs, change?.atUs ?? 0) > TRUNCATION_US;
     if (isSettled) return { kind: 'diverged', key, brokerId, offset };
   }
   return null;
