@@ -60,11 +60,16 @@ func processOrders(optionsOf func(member string) []kgo.Opt, policy commitPolicy)
 	time.Sleep(3 * time.Second)
 	go sendOrders(1)
 	seen := map[string]bool{}
+	stall := time.NewTimer(stallTimeout)
 	for len(seen) < orderCount {
 		select {
 		case key := <-processed:
+			// A repeat is no progress. While its commits are rejected, a member repeats records after every rebalance.
+			if !seen[key] {
+				stall.Reset(stallTimeout)
+			}
 			seen[key] = true
-		case <-time.After(stallTimeout):
+		case <-stall.C:
 			log.Fatalf("%d orders were never processed.", orderCount-len(seen))
 		}
 	}
