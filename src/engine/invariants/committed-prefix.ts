@@ -78,8 +78,10 @@ function extend(checkerState: CheckerState, key: string, log: readonly ShadowBat
   const committed = checkerState.committed.get(key) ?? [];
   let end = committed.at(-1)?.endOffset ?? 0;
   while (end < highWatermark) {
-    const batch = batchAt(log, end);
-    if (batch === null) break;
+    const batch = log[firstWithin(log, end)];
+    if (batch === undefined || batch.baseOffset >= highWatermark) break;
+    // A leader lacks the offsets that were compacted or deleted before it copied them.
+    if (batch.baseOffset > Math.max(end, cleanedBelow(checkerState, key))) break;
     committed.push(batch);
     end = batch.endOffset;
   }

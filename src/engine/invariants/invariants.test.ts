@@ -242,6 +242,13 @@ describe('compacted logs', () => {
     expect(check([...WITHOUT_BROKER_3, cleaned(0), ...again]).violations).toEqual(['committed-prefix']);
   });
 
+  test('goes on checking after a leader that never had the compacted offsets', () => {
+    const copied = [elected(2, 0, [2]), cleaned(4), leads(2, 0), appends(2, 0, 4), highWatermark(2, 0, 5)];
+    const different = [appends(3, 0, 4, 999, 'follower'), highWatermark(3, 0, 5, 'follower')];
+    expect(check([...copied, acknowledged(4)]).violations).toEqual([]);
+    expect(check([...copied, ...different]).violations).toContain('committed-prefix');
+  });
+
   test('does not count compacted or deleted records as lost', () => {
     const without = [...WITHOUT_BROKER_3, cleaned(1), acknowledged(0)];
     expect(check([...without, elected(3, 1, [3]), leads(3, 1, 1)]).violations).toEqual([]);
