@@ -212,13 +212,16 @@ function divergenceOf({ view }: SituationInput, { key }: PartitionView): Diverge
   for (const { brokerId, process, processSinceUs, replicas } of view.brokers) {
     const offset = replicas.find((replica) => replica.key === key)?.divergedFrom ?? null;
     if (offset === null || (process !== 'running' && process !== 'starting')) continue;
-    // A broker truncates only after the controller has told it of the new leader.
-    const change = view.events.findLast(
-      (entry) =>
-        (entry.event.type === 'LeaderElected' && partitionOf(entry) === key) ||
-        (entry.event.type === 'BrokerStartupHandled' && entry.event.brokerIds.includes(brokerId)),
+    const election = view.events.findLast(
+      (entry) => entry.event.type === 'LeaderElected' && partitionOf(entry) === key,
     );
-    const isSettled = process === 'running' && view.nowUs - Math.max(processSinceUs, change?.atUs ?? 0) > TRUNCATION_US;
+    const electedUs = election?.atUs ?? 0;
+    // A broker that lost its session and kept running learns of the new leader only after it has registered again.
+    const startup = view.events.findLast(
+      ({ event }) => event.type === 'BrokerStartupHandled' && event.brokerIds.includes(brokerId),
+    );
+    const sinceUs = processSinceUs > electedUs ? processSinceUs : Math.max(electedUs, startup?.atUs ?? 0);
+    const isSettled = process === 'running' && view.nowUs - sinceUs > TRUNCATION_US;
     if (isSettled) return { kind: 'diverged', key, brokerId, offset };
   }
   return null;
