@@ -214,6 +214,8 @@ export interface BrokerView {
   readonly sessionServer?: HostName;
   /** When the control plane will notice that the broker is gone. It is set while a stopped or paused broker is registered. */
   readonly sessionExpiry?: { readonly atUs: InstantUs; readonly timeoutMs: number };
+  /** This is set while the ZooKeeper-mode controller has yet to handle the broker's latest registration. */
+  readonly isNewToController?: true;
   /** This is set only in KRaft mode. */
   readonly registration?: RegistrationView;
   readonly disk: DiskView;

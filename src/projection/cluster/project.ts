@@ -46,6 +46,7 @@ import type { ShareLedgers } from '../share-groups/share-history.ts';
 import { issuedCommandsOf } from '../issued-commands.ts';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
 import { machinesOf } from './project-machines.ts';
+import { hasUnhandledRegistration } from './unhandled-registration.ts';
 import { projectNetwork } from './project-network.ts';
 import { ownRecordOf } from '../records/fate.ts';
 import type { RecordHistory } from '../records/record-history.ts';
@@ -81,7 +82,12 @@ export function projectView(input: ProjectionInput): View {
           isKRaft ? withRegistration(broker, runner, loader, dateAt(world, world.nowUs)) : broker,
         ),
       )
-      .map((broker) => withSessionExpiry(world, broker)),
+      .map((broker) => withSessionExpiry(world, broker))
+      .map((broker): BrokerView =>
+        !isKRaft && hasUnhandledRegistration(world, controller, broker.brokerId)
+          ? { ...broker, isNewToController: true }
+          : broker,
+      ),
     partitions,
     input.commits,
   );

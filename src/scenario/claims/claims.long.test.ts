@@ -72,7 +72,7 @@ describe('a false claim', () => {
     ],
     [{ type: 'logEquals', ...ended, ...payments0, brokerId: 3, records: [] }, /broker 3 has no such log/],
     [{ type: 'logsAgree', atMs: KILLED_MS + 2000, ...payments0 }, /broker 1 is not running/],
-    [{ type: 'recordLost', ...ended, ...payments0, value: 'lost0' }, /broker 1, 2 has it/],
+    [{ type: 'recordLost', ...ended, ...payments0, value: 'lost0' }, /brokers 1, 2 have it/],
     [{ type: 'recordLost', ...ended, ...payments0, value: 'z9' }, /never acknowledged/],
     [{ type: 'acknowledged', ...ended, topic: 'payments', atMost: 5 }, /6 acknowledged/],
     [{ type: 'acknowledged', ...ended, acks: -1, atLeast: 1 }, /0 acknowledged/],

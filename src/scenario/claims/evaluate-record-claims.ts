@@ -126,8 +126,7 @@ function evaluateRecordLost(claim: ClaimOf<'recordLost'>, evidence: ClaimContext
   );
   return {
     holds: holders.length === 0,
-    found:
-      holders.length === 0 ? finding((words) => words.noHolder) : finding((words) => words.holders(holders.join(', '))),
+    found: holders.length === 0 ? finding((words) => words.noHolder) : finding((words) => words.holders(holders)),
   };
 }
 

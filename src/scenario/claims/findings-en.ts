@@ -41,5 +41,6 @@ export const findingsEn = {
   diverge: (id: number, otherId: number, offset: number) => `brokers ${id} and ${otherId} diverge at offset ${offset}`,
   neverAcknowledged: 'it was never acknowledged',
   noHolder: 'no broker has it',
-  holders: (ids: string) => `broker ${ids} has it`,
+  holders: (ids: readonly number[]) =>
+    ids.length === 1 ? `broker ${ids.join()} has it` : `brokers ${ids.join(', ')} have it`,
 };

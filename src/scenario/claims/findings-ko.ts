@@ -41,5 +41,5 @@ export const findingsKo: typeof findingsEn = {
   diverge: (id, otherId, offset) => koreanText`브로커 ${id}, ${otherId}의 오프셋 ${offset}(이)가 다릅니다`,
   neverAcknowledged: 'ack를 받은 적이 없습니다',
   noHolder: '가진 브로커가 없습니다',
-  holders: (ids) => `브로커 ${ids}에 있습니다`,
+  holders: (ids) => `브로커 ${ids.join(', ')}에 있습니다`,
 };

@@ -95,7 +95,7 @@ export const actionsEn = {
       `${capitalized(name)} follows the quorum’s leader until a timeout tells it that the link is gone.`,
     reconnecting: (names: Names) =>
       `${subjectWith(names, 'has', 'have')} to reconnect to ZooKeeper before the session expires.`,
-    unnoticed: (names: Names) => `The controller has yet to handle the new session of ${machines(names)}.`,
+    newSession: (names: Names) => `The controller has yet to handle the new session of ${machines(names)}.`,
     findingLeader: (names: Names) => `${subjectWith(names, 'has', 'have')} to find the quorum’s leader and follow it.`,
     lostVote: (name: string) => ({
       headline: `${capitalized(name)} is back, but cannot vote.`,

@@ -78,7 +78,7 @@ export const actionsKo: typeof actionsEn = {
     outdated: (keys) => `컨트롤러가 사라진 브로커를 ${partitions(keys)}에 아직 반영하지 않았습니다.`,
     noticing: (name) => koreanText`${name}(은)는 시간 초과로 단절을 알게 될 때까지 쿼럼의 리더를 따릅니다.`,
     reconnecting: (names) => koreanText`${machines(names)}(은)는 세션이 만료되기 전에 주키퍼에 다시 연결해야 합니다.`,
-    unnoticed: (names) => koreanText`컨트롤러가 아직 ${machines(names)}의 새 세션을 처리하지 않았습니다.`,
+    newSession: (names) => koreanText`컨트롤러가 아직 ${machines(names)}의 새 세션을 처리하지 않았습니다.`,
     findingLeader: (names) => koreanText`${machines(names)}(은)는 쿼럼의 리더를 찾아 따라야 합니다.`,
     lostVote: (name) => ({
       headline: koreanText`${name}(이)가 돌아왔지만 투표할 수 없습니다.`,

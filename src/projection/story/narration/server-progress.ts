@@ -6,7 +6,7 @@ import { brokerById, isCut, processOnHost, shownPartitions } from '../../lookup.
 import { canVote, hasQuorum, voterCountOf, type BrokerView, type View } from '../../view.ts';
 import { ended, eventSince, important, nameOf, namesOf, waiting, type Action, type Progress } from './action-story.ts';
 import { controllerBefore, effectsOf, newControllerOf, partitionStatesOf } from './cluster-effects.ts';
-import { RECENT_US, type ReportText } from './report.ts';
+import type { ReportText } from './report.ts';
 
 type AnyAction = Action<unknown>;
 
@@ -153,21 +153,8 @@ function partitionProgress(action: AnyAction): Progress | null {
 
 /** A broker can register again before the controller has handled its expired session, which then still has consequences. */
 function newSessionProgress(action: AnyAction): Progress | null {
-  const { view, events } = action;
-  const hosts = view.brokers
-    .filter(({ brokerId }) => {
-      const last = events.findLast(
-        ({ event }) =>
-          event.type === 'ControllerElected' ||
-          (event.type === 'BrokerStartupHandled' && event.brokerIds.includes(brokerId)) ||
-          (event.type === 'ZooKeeperSessionBack' && event.state === 'established' && event.brokerId === brokerId),
-      );
-      // A new controller that finds the broker while it loads the cluster's state reports nothing.
-      const isPending = last?.event.type === 'ZooKeeperSessionBack' && view.nowUs - last.atUs < RECENT_US;
-      return isPending && view.metadata.liveBrokers.includes(brokerId);
-    })
-    .map(({ host }) => host);
-  return hosts.length === 0 ? null : waiting(action.strings.servers.unnoticed(namesOf(action, hosts)));
+  const hosts = action.view.brokers.filter(({ isNewToController }) => isNewToController).map(({ host }) => host);
+  return hosts.length === 0 ? null : waiting(action.strings.servers.newSession(namesOf(action, hosts)));
 }
 
 /**
