@@ -21,5 +21,6 @@ export function throttleStep(
   const by = lastStepOf(context, host, ({ traces }) =>
     traces.some(({ event }) => event.type === 'ClientThrottled' && event.from === client),
   );
-  return factStep(context, { type: 'throttled', client, brokerId }, { host, key, by });
+  // With acks=all, a follower's Fetch causes that step, and a link to it would suggest that the follower is throttled.
+  return { ...factStep(context, { type: 'throttled', client, brokerId }, { host, key, by }), message: null };
 }
