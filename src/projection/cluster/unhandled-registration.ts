@@ -15,7 +15,7 @@ export function hasUnhandledRegistration(world: World, controllerId: BrokerId | 
     // A new controller knows no broker until it has read them all.
     if (brokers === undefined || brokers.size === 0) return false;
     const known = mapGet(brokers, String(brokerId));
-    // Before KIP-380, a controller cannot tell a broker's registrations apart.
+    // Before KIP-380 there are no broker epochs, so the controller cannot detect a new registration.
     return known === undefined || (known.epoch !== NO_EPOCH && known.epoch !== Number(znode.czxid));
   });
 }
