@@ -30,6 +30,7 @@ export function applyDelta(view: View, delta: ViewDelta): View {
     pendingFaults: applySection(view.pendingFaults, delta.pendingFaults),
     zones: applySection(view.zones, delta.zones),
     network: applySection(view.network, delta.network),
+    load: applySection(view.load, delta.load),
     crossZoneTraffic: applySection(view.crossZoneTraffic, delta.crossZoneTraffic),
     lostAcknowledgment: applySection(view.lostAcknowledgment, delta.lostAcknowledgment),
     ownRecord: applySection(view.ownRecord, delta.ownRecord),

@@ -18,6 +18,7 @@ export function diffViews(previous: View, next: View): ViewDelta {
     ...diffSection('pendingFaults', previous, next),
     ...diffSection('zones', previous, next),
     ...diffSection('network', previous, next),
+    ...diffSection('load', previous, next),
     ...diffSection('crossZoneTraffic', previous, next),
     ...diffSection('lostAcknowledgment', previous, next),
     ...diffSection('ownRecord', previous, next),

@@ -27,6 +27,7 @@ import type { ShareGroupView } from './share-groups-view.ts';
 import type { ApplicationsView } from './applications-view.ts';
 import type { IssuedCommandsView } from './issued-commands.ts';
 import { type LocalizedText, inOneLanguage } from '../engine/kernel/language.ts';
+import type { LoadView } from './load/load-view.ts';
 import type { NetworkView } from './network-view.ts';
 
 /**
@@ -68,6 +69,8 @@ export interface View {
   /** This is null unless the cluster has a container network. */
   readonly network: NetworkView | null;
   readonly crossZoneTraffic: readonly CrossZoneTraffic[];
+  /** This is null unless the machines have limits. */
+  readonly load: LoadView | null;
   readonly lostAcknowledgment: LostAcknowledgmentView | null;
   readonly ownRecord: OwnRecordView | null;
   /**
@@ -495,6 +498,7 @@ export interface ViewDelta {
   readonly shareGroups?: RowsDelta<ShareGroupView>;
   readonly network?: NetworkView | null;
   readonly crossZoneTraffic?: readonly CrossZoneTraffic[];
+  readonly load?: LoadView | null;
   readonly applications?: ApplicationsView | null;
   readonly lostAcknowledgment?: LostAcknowledgmentView | null;
   readonly ownRecord?: OwnRecordView | null;
@@ -552,6 +556,7 @@ export const EMPTY_VIEW: View = {
   zones: [],
   network: null,
   crossZoneTraffic: [],
+  load: null,
   applications: null,
   lostAcknowledgment: null,
   ownRecord: null,

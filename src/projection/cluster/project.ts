@@ -59,6 +59,7 @@ export interface ProjectionInput {
   readonly events: readonly EventView[];
   /** Without it, a partition that has no leader gets the highest high watermark of its replicas. */
   readonly commits?: CommitLookup;
+  readonly load?: View['load'];
   readonly crossZoneTraffic?: View['crossZoneTraffic'];
   readonly shareLedgers?: ShareLedgers;
   readonly processing?: View['processing'];
@@ -124,6 +125,7 @@ export function projectView(input: ProjectionInput): View {
       latencyUs: world.topology.zones?.latencyUs ?? 0,
     })),
     network: projectNetwork(world),
+    load: input.load ?? null,
     crossZoneTraffic: input.crossZoneTraffic ?? [],
     lostAcknowledgment: records === undefined ? null : lostAcknowledgmentBefore(records, world.nowUs),
     ownRecord: records === undefined ? null : ownRecordOf(records, world),

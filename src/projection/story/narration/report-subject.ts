@@ -68,7 +68,11 @@ export interface ReportSubject {
     | 'znode'
     | 'watch'
     | 'controllerSteps'
-    | 'failovers';
+    | 'failovers'
+    /** The parts that Cluster draws only under load. A gauge is named by its resource, and a chart by what it shows. */
+    | 'load'
+    | 'gauge'
+    | 'chart';
   readonly host?: HostName;
   /** The other end of a link. */
   readonly peer?: HostName;
@@ -76,7 +80,7 @@ export interface ReportSubject {
   readonly offset?: number;
   readonly groupId?: string;
   readonly rack?: string;
-  /** The name of a codec, or the path of a znode. */
+  /** The name of a codec, a gauge or a chart, or the path of a znode. */
   readonly name?: string;
 }
 

@@ -1,0 +1,130 @@
+import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
+import type { Resource } from '../../engine/world/claim.ts';
+import type { ActionView } from '../issued-commands.ts';
+import type { Bottleneck } from './bottleneck.ts';
+
+/** Figures are measured over this many seconds, and are updated every second. */
+export const MEASURED_SECONDS = 3;
+/** The charts show this many seconds. */
+export const CHARTED_SECONDS = 60;
+
+/** What a run with hardware has measured, up to the last whole second. */
+export interface LoadView extends LoadFigures {
+  /** One for each of the last `CHARTED_SECONDS`, oldest first. */
+  readonly points: readonly LoadPoint[];
+  /** The actions within `CHARTED_SECONDS` of the displayed time, oldest first. */
+  readonly changes: readonly ActionView[];
+}
+
+/** The figures of the `MEASURED_SECONDS` before `atUs`. */
+export interface LoadFigures {
+  readonly atUs: InstantUs;
+  /** The machines that ran throughout the interval. */
+  readonly brokers: readonly BrokerLoadView[];
+  readonly producers: readonly ProducerLoadView[];
+  readonly consumers: readonly ConsumerLoadView[];
+  readonly links: readonly LinkLoadView[];
+  /** It changes only when another has been measured for three seconds in a row. It is null if every client keeps up. */
+  readonly bottleneck: Bottleneck | null;
+  /** Whether the latest measurement agrees with `bottleneck`. If not, the figures do not explain it. */
+  readonly isSteady: boolean;
+  /** The acknowledgment with the median latency, or null if there was none. */
+  readonly acknowledgment: AcknowledgmentTimes | null;
+}
+
+export interface LoadPoint {
+  readonly atUs: InstantUs;
+  /** The records of all producers. */
+  readonly offeredPerSecond: number;
+  readonly acknowledgedPerSecond: number;
+  /** The median time from the moment that send() accepts a record to its acknowledgment, or null if there was none. */
+  readonly latencyMs: number | null;
+}
+
+export type BrokerResource = Extract<Resource, 'networkIn' | 'networkOut' | 'disk' | 'requestThreads'>;
+
+export interface BrokerLoadView {
+  readonly host: HostName;
+  readonly gauges: Readonly<Record<BrokerResource, GaugeView>>;
+  readonly threadCount: number;
+  /** The requests that it completed in each second. */
+  readonly requestsPerSecond: Readonly<Record<RequestKind, number>>;
+}
+
+export type RequestKind = 'produce' | 'followerFetch' | 'consumerFetch' | 'other';
+
+export interface GaugeView {
+  /** The part of the time for which the resource was busy, from 0 to 1. */
+  readonly use: number;
+  /** What it was busy with. The uses add up to `use`. */
+  readonly parts: readonly GaugePart[];
+}
+
+export interface GaugePart {
+  /**
+   * A card serves `producers`, `followers`, `consumers`, a `move` of replicas and `other` messages. A disk is `writing` or
+   * `reading`. Threads are handling `requests`, or in a `diskWait`.
+   */
+  readonly kind:
+    | 'producers'
+    | 'followers'
+    | 'consumers'
+    | 'move'
+    | 'other'
+    | 'writing'
+    | 'reading'
+    | 'requests'
+    | 'diskWait';
+  readonly use: number;
+  /** The machines at the other end of a card's traffic. */
+  readonly peers: readonly HostName[];
+}
+
+export interface ProducerLoadView {
+  readonly host: HostName;
+  readonly offeredPerSecond: number;
+  readonly acknowledgedPerSecond: number;
+  readonly failedPerSecond: number;
+  /** The size of a record in its batch, as it was sent, or null if none was. */
+  readonly bytesPerRecord: number | null;
+  readonly recordsPerRequest: number | null;
+  /** The parts of the time that send() spent compressing, and waiting for buffer memory. */
+  readonly cpuUse: number;
+  readonly bufferWaitShare: number;
+  readonly isHeldBack: boolean;
+  readonly isThrottled: boolean;
+}
+
+export interface ConsumerLoadView {
+  readonly host: HostName;
+  readonly consumedPerSecond: number;
+  readonly bytesPerSecond: number;
+  readonly processingUse: number;
+  readonly lag: number;
+  readonly lagTrend: 'rising' | 'steady' | 'falling';
+  /** Whether a leader had to read its records from the disk. */
+  readonly readsFromDisk: boolean;
+  readonly isThrottled: boolean;
+}
+
+/** The record batches of one partition that travelled between a broker and another machine. */
+export interface LinkLoadView {
+  readonly key: string;
+  /** The broker that received a Produce, or that answered a Fetch. */
+  readonly brokerId: BrokerId;
+  readonly peer: HostName;
+  readonly kind: 'producers' | 'followers' | 'consumers' | 'move';
+  readonly bytesPerSecond: number;
+}
+
+/** Where the time between send() and the acknowledgment went. The parts add up to the latency. */
+export interface AcknowledgmentTimes {
+  /** In the producer's buffer. */
+  readonly batchMs: number;
+  /** The request and its response on the cards and links. */
+  readonly networkMs: number;
+  /** In the leader's socket and request queue. */
+  readonly queueMs: number;
+  readonly appendMs: number;
+  readonly followersMs: number;
+}
