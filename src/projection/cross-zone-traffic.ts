@@ -3,9 +3,8 @@ import type { Packet } from '../engine/machine/contract.ts';
 import { crossesZones } from '../engine/machine/network.ts';
 import { rolesOf } from '../engine/machine/runner.ts';
 import type { World } from '../engine/world/world-state.ts';
-import { isMetadataFetch } from './metadata-fetch.ts';
 import { countBelow } from './packed-list.ts';
-import { topicNameIn } from './topic-names.ts';
+import { batchesIn } from './packet-batches.ts';
 import type { CrossZoneTraffic, TrafficKind } from './zones-view.ts';
 
 interface Crossing {
@@ -57,33 +56,16 @@ export class CrossZoneMeter {
   }
 }
 
-function crossingsIn(world: World, { message, to, sentUs, arrivesUs }: Packet): readonly Crossing[] {
-  const crossing = (
-    kind: TrafficKind,
-    topic: string,
-    partition: number,
-    batches: readonly Uint8Array[] | null,
-  ): Crossing[] => {
-    const bytes = (batches ?? []).reduce((sum, { length }) => sum + length, 0);
-    return bytes === 0 ? [] : [{ sentUs, arrivesUs, kind, topic, partition, bytes }];
-  };
-  if (message?.kind === 'request' && message.api === 'Produce')
-    return message.body.topicData.flatMap(({ name, topicId, partitionData }) =>
-      partitionData.flatMap(({ index, records }) =>
-        crossing('producers', topicNameIn(world, name, topicId), index, records),
-      ),
-    );
-  if (message?.kind === 'response' && message.api === 'ShareFetch')
-    return message.body.responses.flatMap(({ topicId, partitions }) =>
-      partitions.flatMap(({ partitionIndex, records }) =>
-        crossing('consumers', topicNameIn(world, '', topicId), partitionIndex, records),
-      ),
-    );
-  if (message?.kind !== 'response' || message.api !== 'Fetch' || isMetadataFetch(message)) return [];
-  const kind = rolesOf(world.topology, to)[0] === 'client' ? 'consumers' : 'replication';
-  return message.body.responses.flatMap(({ topic, topicId, partitions }) =>
-    partitions.flatMap(({ partitionIndex, records }) =>
-      crossing(kind, topicNameIn(world, topic, topicId), partitionIndex, records),
-    ),
-  );
+function crossingsIn(world: World, packet: Packet): readonly Crossing[] {
+  const { message, to, sentUs, arrivesUs } = packet;
+  const reader = rolesOf(world.topology, to)[0] === 'client' ? 'consumers' : 'replication';
+  const kind = message?.kind === 'request' ? 'producers' : reader;
+  return batchesIn(world, packet).map(({ topic, partition, bytes }) => ({
+    sentUs,
+    arrivesUs,
+    kind,
+    topic,
+    partition,
+    bytes,
+  }));
 }

@@ -49,6 +49,18 @@ export function isAction(issued: IssuedCommand): issued is IssuedAction {
   return !changesNothing(issued.command) && !hasTarget(issued.command, 'external');
 }
 
+/** Returns the actions that have taken effect since a time, oldest first. */
+export function actionsSince({ commands, nowUs }: World, sinceUs: InstantUs): readonly ActionView[] {
+  const recent = commands.slice(-MAX_SEARCHED).filter(({ atUs }) => atUs >= sinceUs && atUs < nowUs);
+  const issued = recent.filter(isAction);
+  const actions: ActionView[] = [];
+  for (let action = latestAction(issued); action !== null; action = latestAction(issued)) {
+    actions.unshift(action);
+    issued.length -= action.commands.length;
+  }
+  return actions;
+}
+
 function latestAction(issued: readonly IssuedAction[]): ActionView | null {
   const last = issued.at(-1);
   if (last === undefined) return null;

@@ -18,7 +18,7 @@ export interface Bottleneck {
  */
 const FULL = 0.8;
 /** A resource that is this busy would be full after a small rise of the rate. */
-const TIED = 0.7;
+export const TIED = 0.7;
 /** A disk holds a client back only if its reads or writes wait for at least this part of the time. */
 const NOTICEABLE_WAIT = 0.2;
 

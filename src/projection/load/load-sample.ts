@@ -32,12 +32,18 @@ export interface BrokerSample extends MachineSample<
   | 'networkInUs'
   | 'networkOutUs'
   | 'diskUs'
+  | 'diskReadUs'
+  | 'diskWriteUs'
   | 'diskWriteWaitUs'
   | 'diskReadWaitUs'
   | 'threadsUs'
   | 'threadsDiskWaitUs'
   | 'produceLocalUs'
   | 'produceRemoteUs'
+  | 'produces'
+  | 'followerFetches'
+  | 'consumerFetches'
+  | 'requests'
 > {
   readonly threadCount: number;
 }
@@ -106,13 +112,19 @@ function brokerCounters({ load, disk }: MachineState, nowUs: InstantUs): BrokerS
   return {
     networkInUs: cardBusyUs(load.in, nowUs),
     networkOutUs: cardBusyUs(load.out, nowUs),
+    diskWriteUs: writeBusyUs,
     diskUs: readBusyUs + writeBusyUs - Math.max(0, disk.deviceFreeUs - nowUs),
+    diskReadUs: readBusyUs,
     diskWriteWaitUs: throttledUs + flushWaitUs,
     diskReadWaitUs: readWaitUs,
     threadsUs: threadsBusyUs(load.threads, nowUs),
     threadsDiskWaitUs: load.threads.diskWaitUs,
     produceLocalUs: (produce?.queueUs ?? 0) + (produce?.localUs ?? 0),
     produceRemoteUs: produce?.remoteUs ?? 0,
+    produces: produce?.count ?? 0,
+    followerFetches: mapGet(load.requests, 'FetchFollower')?.count ?? 0,
+    consumerFetches: mapGet(load.requests, 'FetchConsumer')?.count ?? 0,
+    requests: mapValues(load.requests).reduce((sum, { count }) => sum + count, 0),
   };
 }
 

@@ -19,7 +19,8 @@ export interface Gauge {
 
 export interface BrokerLoad {
   readonly host: HostName;
-  /** Each counter's increase, in seconds for each second. */
+  readonly threadCount: number;
+  /** Each counter's increase in a microsecond. For a time, that is its share. */
   readonly shares: BrokerSample['counters'];
 }
 
@@ -35,7 +36,10 @@ export interface ProducerLoad extends ClientLoad {
   readonly awaitedReplicas: readonly HostName[];
   readonly offeredPerSecond: number;
   readonly acknowledgedPerSecond: number;
+  readonly failedPerSecond: number;
   readonly valueBytesPerSecond: number;
+  /** The part of the time for which send() waited for buffer memory. */
+  readonly bufferWaitShare: number;
   /** Whether nothing was acknowledged, or a batch waits for a partition without a leader. */
   readonly isStalled: boolean;
   readonly isFailing: boolean;
@@ -44,6 +48,7 @@ export interface ProducerLoad extends ClientLoad {
 export interface ConsumerLoad extends ClientLoad {
   readonly consumedPerSecond: number;
   readonly lag: number;
+  readonly lagChange: number;
   readonly isLagGrowing: boolean;
 }
 
@@ -81,7 +86,7 @@ export function measureLoad(before: LoadSample, after: LoadSample): LoadMeasurem
         gauge('consumerProcessing', last, (perUs.consumed * US_PER_SECOND * last.processingMs) / MS_PER_SECOND),
       ),
     ],
-    brokers: brokers.map(({ last, perUs }) => ({ host: last.host, shares: perUs })),
+    brokers: brokers.map(({ last, perUs }) => ({ host: last.host, threadCount: last.threadCount, shares: perUs })),
     producers: producers.map((increase) => producerLoad(increase)),
     consumers: consumers.map((increase) => consumerLoad(increase)),
   };
@@ -126,6 +131,8 @@ function producerLoad({ first, last, perUs }: Increase<ProducerSample>): Produce
     awaitedReplicas: last.awaitedReplicas,
     offeredPerSecond: perUs.offered * US_PER_SECOND,
     acknowledgedPerSecond: perUs.acknowledged * US_PER_SECOND,
+    failedPerSecond: perUs.failed * US_PER_SECOND,
+    bufferWaitShare: Math.min(1, perUs.bufferWaitUs),
     valueBytesPerSecond: perUs.acknowledged * US_PER_SECOND * last.valueBytes,
     isHeldBack: isBlocked || isFailing || isFallingBehind || (first.hasBacklog && last.hasBacklog),
     isThrottled,
@@ -142,6 +149,7 @@ function consumerLoad({ first, last, perUs, durationUs }: Increase<ConsumerSampl
     leaders: last.leaders,
     consumedPerSecond,
     lag: last.lag,
+    lagChange: last.lag - first.lag,
     isHeldBack: last.lag > consumedPerSecond * BEHIND_SECONDS && (first.lag > 0 || last.lag > consumed / 2),
     isLagGrowing: consumed < KEEPING_UP * (consumed + last.lag - first.lag - consumedPerSecond * BEHIND_SECONDS),
     isThrottled: perUs.throttledUs >= THROTTLED,

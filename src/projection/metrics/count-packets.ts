@@ -89,7 +89,10 @@ function totalQueueMs(world: World, packet: Packet, batches: readonly Uint8Array
 }
 
 /** Returns the producer's request in flight that has these encoded batches. */
-function requestWith(producer: ProducerState | null, batches: readonly Uint8Array[]): ProducerRequest | undefined {
+export function requestWith(
+  producer: ProducerState | null,
+  batches: readonly Uint8Array[],
+): ProducerRequest | undefined {
   const [first] = batches;
   if (producer === null || first === undefined) return undefined;
   const firstCrc = storedCrc(first);

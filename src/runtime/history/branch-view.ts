@@ -55,6 +55,7 @@ export class BranchView {
       records,
       processing: processing(),
       shareLedgers: this.recorded.shares.stateBefore(this.seekUs ?? Infinity),
+      load: this.recorded.load?.at(world) ?? null,
       crossZoneTraffic: this.recorded.crossZone.at(world.nowUs),
     });
   }

@@ -15,6 +15,7 @@ import { CommitHistory, type CommitLookup } from '../../projection/commit-histor
 import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
 import { RecordHistory } from '../../projection/records/record-history.ts';
 import { CrossZoneMeter } from '../../projection/cross-zone-traffic.ts';
+import { LoadHistory } from '../../projection/load/load-history.ts';
 import { ShareHistory } from '../../projection/share-groups/share-history.ts';
 import { ProcessLogs } from '../../projection/logs/process-logs.ts';
 
@@ -55,6 +56,8 @@ export interface LateStart {
 export class RecordedRun {
   events: readonly EventView[] = [];
   readonly crossZone: CrossZoneMeter;
+  /** This is null unless the machines have limits. */
+  readonly load: LoadHistory | null;
   readonly shares: ShareHistory;
   readonly logs: ProcessLogs;
   private readonly checker: InvariantResults;
@@ -88,6 +91,7 @@ export class RecordedRun {
     this.maxRecords = isFork ? from.maxRecords : maxRecords;
     const { nowUs } = line.world;
     this.crossZone = new CrossZoneMeter(line.world, isFork ? from.crossZone : undefined);
+    this.load = isFork ? (from.load?.fork(line.again(), nowUs) ?? null) : LoadHistory.of(line.world);
     this.shares = new ShareHistory(nowUs, isFork ? from.shares : undefined);
     this.logs = isFork ? from.logs.fork(nowUs) : new ProcessLogs();
     this.commits = new CommitHistory(line.world, isFork ? from.commits : undefined);
@@ -166,11 +170,13 @@ export class RecordedRun {
     this.checker.takePackets(packets);
     this.metrics.sent(world, packets);
     this.crossZone.sent(world, packets);
+    this.load?.sent(world, packets);
     this.recordHistory.sent(world, packets);
   }
 
   sample(world: World): void {
     this.metrics.sample(world);
+    this.load?.sample(world);
   }
 
   /** Packs one chunk of older data. Call it often while idle. */
