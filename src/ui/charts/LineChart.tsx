@@ -1,184 +1,150 @@
-import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { useSize } from '../interactions/use-size.ts';
-import { clockText } from '../layout/timeline-layout.ts';
-import { useTimeWindow } from '../timeline/use-time-window.ts';
-import { SvgText } from '../stage/shared/SvgText.tsx';
-import { layoutLineChart, sampleAt, shortNumber, type ChartLine, type PlacedLine } from './chart-lines.ts';
-import { pointerWithin } from '../interactions/pointer-within.ts';
+import { useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { usePanelStrings } from '../context/playground-context.tsx';
-
-/** The style of a line. Lines must differ by more than colour. */
-export interface LineStyle {
-  readonly color: string;
-  readonly dash?: string;
-  readonly width?: number;
-}
+import { pointerWithin } from '../interactions/pointer-within.ts';
+import { useSize } from '../interactions/use-size.ts';
+import type { TimeWindow } from '../layout/timeline-layout.ts';
+import { layoutLineChart, sampleAt, shortfallPath, shortNumber, type ChartLine } from './chart-lines.ts';
+import {
+  Axes,
+  Cursor,
+  legendWidth,
+  Line,
+  Marks,
+  type ChartMark,
+  type LineStyle,
+  type TimeAxis,
+} from './ChartParts.tsx';
+import '../theme/chart.css';
 
 export interface NamedLine extends ChartLine {
-  /** A short label shown at the end of the line. */
   readonly name: string;
   readonly look: LineStyle;
 }
 
-interface LineChartProps {
+export interface LineChartProps {
   readonly label: string;
   readonly timesUs: readonly number[];
   readonly lines: readonly NamedLine[];
-  readonly height: number;
-  readonly fromZero?: boolean;
+  readonly window: TimeWindow;
+  readonly formatTime: (atUs: number) => string;
   readonly format?: (value: number) => string;
-  /** The width of the labels and values in the right margin. */
-  readonly right?: number;
+  /** Without a height, the chart fills the rest of a flex column. */
+  readonly height?: number;
+  readonly fromZero?: boolean;
+  /** Shades the area in which the first line is above the second. */
+  readonly shadesShortfall?: boolean;
   /**
-   * With `onRequest`, the labels show values only for a sample that the user points at. Use it where the page also shows
-   * the current value, which can be newer than the last sample.
+   * Names the lines in the right margin. With `onRequest`, it shows values only for a sample that the user points at. Use
+   * that where the page also shows the current value, which can be newer than the last sample.
    */
-  readonly values?: 'always' | 'onRequest';
+  readonly legend?: { readonly width: number; readonly values: 'always' | 'onRequest' };
+  readonly timeAxis?: TimeAxis;
+  readonly marks?: readonly ChartMark[];
+  /** Keeps a row above the lines for the labels of the marks. */
+  readonly labelsMarks?: boolean;
+  /** Receives the time of the sample that the user points at, or null. The caller then shows that time and its values. */
+  readonly onRead?: (atUs: number | null) => void;
+  /** Receives the time of the sample that the user chooses with a click or Enter. */
+  readonly onPick?: (atUs: number) => void;
 }
 
-/** The length of the piece of line before each label. */
-const LINE_SAMPLE_WIDTH = 16;
+const MARGIN = { left: 40, right: 4, top: 7, bottom: 6 };
+const MARK_LABELS_HEIGHT = 13;
+const TIME_AXIS_HEIGHT = 12;
+const MIN_WIDTH = 60;
 
 const SAMPLE_STEP: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -10, PageDown: 10 };
 
-/** Draws a line chart over the timeline's visible range. Hovering or the arrow keys show all values at one time. */
-export function LineChart({
-  label,
-  timesUs,
-  lines,
-  height,
-  fromZero = true,
-  format = shortNumber,
-  right: labelWidth = 62,
-  values = 'always',
-}: LineChartProps) {
-  const strings = usePanelStrings();
+/** Draws values over time. Hovering or the arrow keys show all values at one time. */
+export function LineChart(props: LineChartProps) {
+  const { label, timesUs, lines, window, legend, timeAxis, marks = [], onRead, onPick } = props;
+  const { formatTime, format = shortNumber, fromZero = true } = props;
+  const { noValue } = usePanelStrings().metrics;
   const frame = useRef<HTMLDivElement>(null);
-  const size = useSize(frame);
+  const { width, height } = useSize(frame) ?? { width: 0, height: 0 };
   const [readAtUs, setReadAtUs] = useState<number | null>(null);
-  const { fromUs, toUs } = useTimeWindow();
-  const width = size?.width ?? 0;
-  const right = labelWidth + LINE_SAMPLE_WIDTH + 4;
+  const right = width - MARGIN.right - (legend === undefined ? 0 : legendWidth(legend.width));
+  const top = MARGIN.top + (props.labelsMarks === true ? MARK_LABELS_HEIGHT : 0);
+  const bottom = height - MARGIN.bottom - (timeAxis === undefined ? 0 : TIME_AXIS_HEIGHT);
+  const plot = useMemo(() => ({ left: MARGIN.left, right, top, bottom }), [right, top, bottom]);
   const chart = useMemo(
-    () => layoutLineChart({ timesUs, lines, window: { fromUs, toUs }, bounds: { width, height, right }, fromZero }),
-    [timesUs, lines, fromUs, toUs, width, height, right, fromZero],
+    () => layoutLineChart({ timesUs, lines, window, plot, fromZero }),
+    [timesUs, lines, window, plot, fromZero],
   );
-  const at = readAtUs === null ? -1 : timesUs.indexOf(readAtUs);
-  const isRead = at >= chart.from && at < chart.to;
-  const valueOf = (i: number): number | null => {
-    const value = isRead ? lines[i]?.values[at] : chart.lines[i]?.end?.value;
-    return value === undefined || Number.isNaN(value) ? null : value;
+  const last = Math.max(chart.from, chart.to - 1);
+  const readIndex = readAtUs === null ? -1 : timesUs.indexOf(readAtUs);
+  const isRead = readIndex >= chart.from && readIndex < chart.to;
+  const index = isRead ? readIndex : last;
+  const atUs = timesUs[index] ?? 0;
+  const valueTexts = lines.map(({ values }, i) => {
+    // A legend names the last value of a line that has ended.
+    const value = isRead || legend === undefined ? values[index] : chart.lines[i]?.end?.value;
+    return value !== undefined && Number.isFinite(value) ? format(value) : null;
+  });
+  const readMarks = isRead ? marks.filter((mark) => mark.atUs < atUs && mark.atUs >= (timesUs[index - 1] ?? 0)) : [];
+  const text = [
+    ...lines.map(({ name }, i) => `${name} ${valueTexts[i] ?? noValue}`.trim()),
+    ...readMarks.flatMap((mark) => mark.label ?? []),
+  ].join(', ');
+
+  const read = (timeUs: number | null): void => {
+    setReadAtUs(timeUs);
+    onRead?.(timeUs);
   };
-  const text = lines
-    .map((one, i) => `${one.name} ${valueOf(i) === null ? strings.metrics.noValue : format(valueOf(i) ?? 0)}`)
-    .join(', ');
-  const onPointerMove = (event: PointerEvent): void => {
-    const sample = sampleAt(chart, timesUs, pointerWithin(event.currentTarget, event).x);
-    setReadAtUs(sample === null ? null : (timesUs[sample] ?? null));
+  const pick = (timeUs: number | null): void => {
+    if (timeUs !== null) onPick?.(timeUs);
   };
+  const timeAt = (event: MouseEvent): number | null =>
+    timesUs[sampleAt(chart, timesUs, pointerWithin(event.currentTarget, event).x) ?? -1] ?? null;
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = SAMPLE_STEP[event.key];
-    if (event.key === 'Escape') return setReadAtUs(null);
-    if (step === undefined) return;
+    if (step !== undefined) read(timesUs[Math.max(chart.from, Math.min(last, index + step))] ?? null);
+    else if (event.key === 'Enter') pick(timesUs[index] ?? null);
+    else if (event.key === 'Escape' && isRead) read(null);
+    else return;
     event.preventDefault();
-    const next = Math.max(chart.from, Math.min(chart.to - 1, (isRead ? at : chart.to) + step));
-    setReadAtUs(timesUs[next] ?? null);
   };
   return (
     <div
       ref={frame}
       className="chart"
-      style={{ height }}
+      style={{ height: props.height }}
       role="slider"
       tabIndex={0}
       aria-label={label}
       aria-valuemin={chart.from}
-      aria-valuemax={Math.max(chart.from, chart.to - 1)}
-      aria-valuenow={isRead ? at : Math.max(chart.from, chart.to - 1)}
-      aria-valuetext={isRead ? `${clockText(readAtUs ?? 0, 'tenths')}: ${text}` : text}
-      onPointerMove={onPointerMove}
-      onPointerLeave={() => setReadAtUs(null)}
+      aria-valuemax={last}
+      aria-valuenow={index}
+      aria-valuetext={isRead ? `${formatTime(atUs)}: ${text}` : text}
+      onPointerMove={(event) => read(timeAt(event))}
+      onPointerLeave={() => read(null)}
+      onClick={(event) => pick(timeAt(event))}
       onKeyDown={onKeyDown}
-      onBlur={() => setReadAtUs(null)}
+      onBlur={() => read(null)}
     >
-      {width < 40 ? null : (
+      {width < MIN_WIDTH ? null : (
         <svg width={width} height={height} aria-hidden>
-          {chart.ticks.map((tick) => (
-            <path key={tick.value} d={`M0 ${tick.y}H${width - right}`} stroke="var(--line)" />
-          ))}
+          {props.shadesShortfall === true ? (
+            <path d={shortfallPath(chart, timesUs, lines)} fill="var(--raised)" />
+          ) : null}
+          <Axes chart={chart} plot={plot} window={window} format={format} timeAxis={timeAxis} />
+          <Marks
+            marks={marks}
+            chart={chart}
+            plot={plot}
+            hasLabels={props.labelsMarks === true}
+            preferred={readMarks.at(-1)}
+          />
           {chart.lines.map((one, i) => {
             const { look, name } = lines[i] as NamedLine;
-            const value = valueOf(i);
-            const legend = value === null ? null : isRead || values === 'always' ? `${name}: ${format(value)}` : name;
-            return <Line key={one.id} line={one} look={look} label={legend} left={width - right} width={right} />;
+            const value = valueTexts[i] ?? null;
+            const entry = isRead || legend?.values === 'always' ? `${name}: ${value}` : name;
+            const shown = legend === undefined || value === null ? null : { text: entry, width: legend.width };
+            return <Line key={one.id} line={one} look={look} legend={shown} plot={plot} />;
           })}
-          <g className="over-lines">
-            {chart.ticks.map((tick) => (
-              <SvgText
-                key={tick.value}
-                x={1}
-                y={tick.y - 2}
-                text={format(tick.value)}
-                size={10}
-                mono
-                color="var(--ink-3)"
-              />
-            ))}
-          </g>
-          {isRead && readAtUs !== null ? <Cursor x={chart.xOf(readAtUs)} height={height} atUs={readAtUs} /> : null}
+          {isRead ? <Cursor x={chart.xOf(atUs)} plot={plot} text={onRead ? null : formatTime(atUs)} /> : null}
         </svg>
       )}
     </div>
-  );
-}
-
-interface LineProps {
-  readonly line: PlacedLine;
-  readonly look: LineStyle;
-  readonly label: string | null;
-  /** The position and width of the right margin. */
-  readonly left: number;
-  readonly width: number;
-}
-
-/** Draws one line, and its legend entry in the right margin. */
-function Line({ line: { path, end }, look, label, left, width }: LineProps) {
-  const stroke = { fill: 'none', stroke: look.color, strokeWidth: look.width ?? 1.6, strokeDasharray: look.dash };
-  const textOffset = LINE_SAMPLE_WIDTH + 10;
-  return (
-    <g>
-      <path d={path} {...stroke} strokeLinejoin="round" />
-      {end === null || label === null ? null : (
-        <>
-          <path className="line-sample" d={`M${left + 6} ${end.labelY}h${LINE_SAMPLE_WIDTH}`} {...stroke} />
-          <SvgText
-            x={left + textOffset}
-            y={end.labelY + 4}
-            text={label}
-            size={11}
-            color={look.color}
-            maxWidth={width - textOffset}
-          />
-        </>
-      )}
-    </g>
-  );
-}
-
-function Cursor({ x, height, atUs }: { readonly x: number; readonly height: number; readonly atUs: number }) {
-  const toTheLeft = x > 60;
-  return (
-    <g>
-      <path d={`M${x} 0V${height}`} stroke="var(--ink-2)" strokeDasharray="2 2" />
-      <SvgText
-        x={toTheLeft ? x - 4 : x + 4}
-        y={10}
-        text={clockText(atUs, 'tenths')}
-        size={10}
-        mono
-        color="var(--ink-2)"
-        anchor={toTheLeft ? 'end' : 'start'}
-      />
-    </g>
   );
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { layoutLineChart, sampleAt, shortNumber } from './chart-lines.ts';
 
-const BOUNDS = { width: 240, height: 60, right: 40 };
+const PLOT = { left: 30, right: 200, top: 6, bottom: 54 };
 const timesUs = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9].map((second) => second * 1_000_000);
 const window = { fromUs: 2_000_000, toUs: 10_000_000 };
 
@@ -10,13 +10,13 @@ describe('chart layout', () => {
     const chart = layoutLineChart({
       timesUs,
       window,
-      bounds: BOUNDS,
+      plot: PLOT,
       fromZero: true,
       lines: [{ id: 'a', values: timesUs.map((_, i) => i) }],
     });
     expect([chart.from, chart.to]).toEqual([2, 10]);
-    expect(chart.xOf(window.fromUs)).toBe(0);
-    expect(chart.xOf(window.toUs)).toBe(BOUNDS.width - BOUNDS.right);
+    expect(chart.xOf(window.fromUs)).toBe(PLOT.left);
+    expect(chart.xOf(window.toUs)).toBe(PLOT.right);
     expect(chart.lines[0]?.end?.value).toBe(9);
     expect(chart.yOf(9)).toBeLessThan(chart.yOf(2));
     expect(sampleAt(chart, timesUs, chart.xOf(4_100_000))).toBe(4);
@@ -25,7 +25,7 @@ describe('chart layout', () => {
   test('leaves gaps for missing values and separates overlapping labels', () => {
     const gap = [0, 1, 2, Number.NaN, Number.NaN, 5, 5, 5, 5, 5];
     const lines = ['a', 'b', 'c'].map((id) => ({ id, values: gap }));
-    const chart = layoutLineChart({ timesUs, window, bounds: BOUNDS, fromZero: true, lines });
+    const chart = layoutLineChart({ timesUs, window, plot: PLOT, fromZero: true, lines });
     expect(chart.lines[0]?.path.match(/M/g)?.length).toBe(2);
     const labels = chart.lines.map((one) => one.end?.labelY ?? 0).toSorted((a, b) => a - b);
     expect(Math.min((labels[1] ?? 0) - (labels[0] ?? 0), (labels[2] ?? 0) - (labels[1] ?? 0))).toBeGreaterThanOrEqual(

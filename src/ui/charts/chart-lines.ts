@@ -1,6 +1,6 @@
-import { bisectLeft, extent } from 'd3-array';
+import { bisectLeft, bisectRight, extent, range } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
-import { curveLinear, curveStepAfter, line } from 'd3-shape';
+import { area, curveLinear, curveStepAfter, line } from 'd3-shape';
 import { spreadAlong } from '../layout/spread.ts';
 import type { TimeWindow } from '../layout/timeline-layout.ts';
 
@@ -12,18 +12,12 @@ export interface ChartLine {
   readonly isStepped?: boolean;
 }
 
-export interface ChartBounds {
-  readonly width: number;
-  readonly height: number;
-  /** The right margin for line labels. */
-  readonly right: number;
-}
-
 export interface ChartInput {
   readonly timesUs: readonly number[];
   readonly lines: readonly ChartLine[];
   readonly window: TimeWindow;
-  readonly bounds: ChartBounds;
+  /** The edges of the area that the lines fill. */
+  readonly plot: { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
   /** Starts the y axis at zero. */
   readonly fromZero: boolean;
 }
@@ -37,6 +31,7 @@ export interface PlacedLine {
 
 export interface PlacedChart {
   readonly lines: readonly PlacedLine[];
+  /** The two ends of the y axis. */
   readonly ticks: readonly { readonly value: number; readonly y: number }[];
   /** The visible samples, with `to` exclusive. */
   readonly from: number;
@@ -45,29 +40,23 @@ export interface PlacedChart {
   readonly yOf: (value: number) => number;
 }
 
-const TOP = 12;
-const BOTTOM = 4;
 const LABEL_HEIGHT = 12;
-/** Below this height, two tick labels would overlap. */
-const HEIGHT_FOR_TICKS = 70;
 
 /** Computes a chart's scales and paths with D3. The caller renders them. */
-export function layoutLineChart({ timesUs, lines, window, bounds, fromZero }: ChartInput): PlacedChart {
+export function layoutLineChart({ timesUs, lines, window, plot, fromZero }: ChartInput): PlacedChart {
   const from = bisectLeft(timesUs, window.fromUs);
-  const to = bisectLeft(timesUs, window.toUs);
+  const to = bisectRight(timesUs, window.toUs);
   const shown = lines.map(({ values }) => values.slice(from, to));
-  const [min = 0, max = 0] = extent(shown.flat().filter((value) => !Number.isNaN(value)));
+  const [min = 0, max = 0] = extent(shown.flat().filter(Number.isFinite));
   const low = fromZero ? Math.min(0, min) : min;
-  const xOf = scaleLinear([window.fromUs, window.toUs], [0, bounds.width - bounds.right]);
-  const yOf = scaleLinear([low, Math.max(max, low + 1)], [bounds.height - BOTTOM, TOP]).nice(3);
+  const xOf = scaleLinear([window.fromUs, window.toUs], [plot.left, plot.right]);
+  const yOf = scaleLinear([low, Math.ceil(Math.max(max, low + 1))], [plot.bottom, plot.top]).nice(3);
   const placed = lines.map((one, i) => {
     const values = shown[i] ?? [];
-    const path = line<number>()
-      .defined((value) => !Number.isNaN(value))
-      .x((_, at) => xOf(timesUs[from + at] ?? 0))
-      .y((value) => yOf(value))
+    const path = line<number>((_, at) => xOf(timesUs[from + at] ?? 0), yOf)
+      .defined(Number.isFinite)
       .curve(one.isStepped === true ? curveStepAfter : curveLinear)(values);
-    const last = values.findLast((value) => !Number.isNaN(value));
+    const last = values.findLast(Number.isFinite);
     return { id: one.id, path: path ?? '', end: last === undefined ? null : { value: last, y: yOf(last) } };
   });
   const ends = placed
@@ -75,7 +64,7 @@ export function layoutLineChart({ timesUs, lines, window, bounds, fromZero }: Ch
     .toSorted((a, b) => a.y - b.y);
   const spread = spreadAlong(
     ends.map(({ y }) => ({ centre: y, width: LABEL_HEIGHT })),
-    { from: 0, to: bounds.height, gap: 0 },
+    { from: 0, to: plot.bottom + LABEL_HEIGHT / 2, gap: 0 },
   );
   const labelYs = new Map(ends.map(({ id }, i) => [id, spread[i]?.centre ?? 0]));
   return {
@@ -84,12 +73,27 @@ export function layoutLineChart({ timesUs, lines, window, bounds, fromZero }: Ch
       path,
       end: end === null ? null : { ...end, labelY: labelYs.get(id) ?? end.y },
     })),
-    ticks: yOf.ticks(bounds.height < HEIGHT_FOR_TICKS ? 1 : 2).map((value) => ({ value, y: yOf(value) })),
+    ticks: yOf.domain().map((value) => ({ value, y: yOf(value) })),
     from,
     to,
-    xOf: (atUs) => xOf(atUs),
-    yOf: (value) => yOf(value),
+    xOf,
+    yOf,
   };
+}
+
+/** Returns the path of the area in which the line `upper` is above the line `lower`. */
+export function shortfallPath(
+  { xOf, yOf, from, to }: PlacedChart,
+  timesUs: readonly number[],
+  [upper, lower]: readonly ChartLine[],
+): string {
+  const lowerAt = (i: number): number => lower?.values[i] ?? 0;
+  const upperAt = (i: number): number => Math.max(upper?.values[i] ?? 0, lowerAt(i));
+  const path = area<number>()
+    .x((i) => xOf(timesUs[i] ?? 0))
+    .y0((i) => yOf(lowerAt(i)))
+    .y1((i) => yOf(upperAt(i)));
+  return path(range(from, to)) ?? '';
 }
 
 /** Returns the index of the sample nearest to `x`. */

@@ -6,6 +6,7 @@ import { producerReportsEn } from './producer-reports-en.ts';
 import { controllersEn } from './controllers-en.ts';
 import { controllersReportsEn } from './controllers-reports-en.ts';
 import { clientsEn } from './clients-en.ts';
+import { loadChartsEn } from './charts-under-load-en.ts';
 import { codeEn } from './code-en.ts';
 import { codecComparisonEn } from './codec-comparison-en.ts';
 import { configsEn } from './configs-en.ts';
@@ -52,6 +53,7 @@ export const panelStringsEn = {
   clients: clientsEn,
   stageMenu: stageMenuEn,
   inspector: overviewEn,
+  loadCharts: loadChartsEn,
   code: codeEn,
   codecComparison: codecComparisonEn,
   configs: configsEn,

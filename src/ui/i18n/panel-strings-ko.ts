@@ -6,6 +6,7 @@ import { producerReportsKo } from './producer-reports-ko.ts';
 import { controllersKo } from './controllers-ko.ts';
 import { controllersReportsKo } from './controllers-reports-ko.ts';
 import { clientsKo } from './clients-ko.ts';
+import { loadChartsKo } from './charts-under-load-ko.ts';
 import { codeKo } from './code-ko.ts';
 import { codecComparisonKo } from './codec-comparison-ko.ts';
 import { configsKo } from './configs-ko.ts';
@@ -52,6 +53,7 @@ export const panelStringsKo: PanelStrings = {
   clients: clientsKo,
   stageMenu: stageMenuKo,
   inspector: overviewKo,
+  loadCharts: loadChartsKo,
   code: codeKo,
   codecComparison: codecComparisonKo,
   configs: configsKo,

@@ -5,7 +5,7 @@ import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { clockText, separatorsOf, placeMarkLabels } from '../layout/timeline-layout.ts';
 import { SvgText } from '../stage/shared/SvgText.tsx';
-import { mergeMarkers, type PlacedMarker, eventsForSimple, eventsForNetwork } from './merge-markers.ts';
+import { MERGE_PIXELS, mergeMarkers, type PlacedMarker, eventsForSimple, eventsForNetwork } from './merge-markers.ts';
 import { LABEL_Y, labelSize, LINE_Y, type Span, xAtTime } from './span.ts';
 import { clockStartUs } from '../../app/store/selectors.ts';
 import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
@@ -29,8 +29,13 @@ interface DrawnMarker {
   readonly weight: number;
 }
 
+interface MarkersProps extends Span {
+  /** The changes to a run under load. They replace the markers of their own events, apart from faults. */
+  readonly changes?: readonly { readonly atUs: number; readonly label: string }[];
+}
+
 /** The timeline's markers for events and for the user's messages. While viewing the past, they include later ones. */
-export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
+export const Markers = memo(function Markers({ window, x0, x1, changes }: MarkersProps) {
   const events = usePlayground((state) => state.course ?? state.view.events);
   const commands = usePlayground((state) => state.time.userCommands);
   const language = usePlayground((state) => state.preferences.language);
@@ -45,8 +50,14 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
   const marks = useMemo(() => {
     const span = { window, x0, x1 };
     const shown = client === undefined ? eventsForSimple(events) : eventsForNetwork(events, servers, client);
-    const ofEvents = mergeMarkers(servers, shown, language, span).filter(({ label }) => hasOnlyTaughtTerms(label));
+    const isHidden = ({ x, marker }: PlacedMarker): boolean =>
+      marker.weight < FAULT_WEIGHT &&
+      (changes ?? []).some(({ atUs }) => Math.abs(xAtTime(span, atUs) - x) < MERGE_PIXELS);
+    const ofEvents = mergeMarkers(servers, shown, language, span).filter(
+      (one) => hasOnlyTaughtTerms(one.label) && !isHidden(one),
+    );
     const own = [
+      ...(changes ?? []).map((change) => ({ ...change, color: 'var(--accent)' })),
       ...commands
         .filter(({ type }) => type === 'produce')
         .map(({ atUs }) => ({ atUs, label: yourMessage, color: 'var(--mine)' })),
@@ -65,6 +76,7 @@ export const Markers = memo(function Markers({ window, x0, x1 }: Span) {
     servers,
     events,
     commands,
+    changes,
     client,
     language,
     yourMessage,

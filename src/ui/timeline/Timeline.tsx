@@ -1,5 +1,6 @@
 import { useMemo, useRef } from 'react';
 import { clockStartUs } from '../../app/store/selectors.ts';
+import { lazyComponent } from '../components/lazy-component.tsx';
 import { useFrame, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { useSize } from '../interactions/use-size.ts';
 import { clockText } from '../layout/timeline-layout.ts';
@@ -7,6 +8,8 @@ import { Markers } from './Markers.tsx';
 import { Scrubber } from './Scrubber.tsx';
 import { LINE_Y, PAD_X, xAtTime, type Span } from './span.ts';
 import { useTimeWindow } from './use-time-window.ts';
+
+const LoadMarkers = lazyComponent(async () => (await import('./LoadMarkers.tsx')).LoadMarkers, Markers);
 
 /** Shows virtual time from left to right, with event markers and the playhead. */
 export function Timeline() {
@@ -26,12 +29,13 @@ export function Timeline() {
 function TimelineTrack({ width }: { readonly width: number }) {
   // A served cluster keeps only its recent past.
   const window = useTimeWindow(usePlayground(({ status }) => status?.host !== 'served'));
+  const isUnderLoad = usePlayground(({ view }) => view.load !== null);
   const span = useMemo(() => ({ window, x0: PAD_X, x1: width - PAD_X }), [window, width]);
   return (
     <Scrubber span={span}>
       <ProgressBar {...span} />
       <svg width={width} height={80}>
-        <Markers {...span} />
+        {isUnderLoad ? <LoadMarkers {...span} /> : <Markers {...span} />}
       </svg>
       <Playhead {...span} />
     </Scrubber>

@@ -16,7 +16,7 @@ export function branchName(servers: Servers, strings: Dictionary, { name, parent
 }
 
 /** Describes a command briefly. Commands without a translation use the link syntax. */
-function commandText(servers: Servers, strings: Dictionary, command: Command): string {
+export function commandText(servers: Servers, strings: Dictionary, command: Command): string {
   const { did } = strings.time;
   switch (command.type) {
     case 'killProcess':

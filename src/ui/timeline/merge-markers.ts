@@ -6,7 +6,7 @@ import { isFault } from '../../projection/event-classes.ts';
 import type { Language } from '../../engine/kernel/language.ts';
 
 /** The width of the largest marker. Closer markers are merged. */
-const MERGE_PIXELS = 16;
+export const MERGE_PIXELS = 16;
 /** A shorter timeline has no space for two names on one marker. */
 const MIN_WIDTH_FOR_TWO_NAMES = 400;
 const MAX_TOOLTIP_EVENTS = 8;

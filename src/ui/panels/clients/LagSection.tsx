@@ -2,7 +2,8 @@ import { useMemo } from 'react';
 import { committedSeries, lagSeries, offsetSeries, positionSeries } from '../../../projection/metrics/jmx.ts';
 import { lagSamples } from '../../charts/lag-samples.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
-import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
+import type { NamedLine } from '../../charts/LineChart.tsx';
+import { TimelineChart } from '../../charts/TimelineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { measure } from '../../interactions/measure.ts';
 import { fitDistinctName } from '../../layout/distinct-name.ts';
@@ -74,7 +75,13 @@ export function LagSection({ reader }: { readonly reader: LagOwner }) {
       {lines.length === 0 ? (
         <p className="dim">{strings.stage.noPosition}</p>
       ) : (
-        <LineChart label={title} timesUs={timesUs} lines={lines} height={96} right={80} values="onRequest" />
+        <TimelineChart
+          label={title}
+          timesUs={timesUs}
+          lines={lines}
+          height={96}
+          legend={{ width: 80, values: 'onRequest' }}
+        />
       )}
       {reader.kind === 'group' ? <p className="note">{clients.lagNote}</p> : null}
       {reader.partitions.length > MAX_LINES ? (

@@ -10,7 +10,8 @@ import {
 import { focusKey } from '../../../app/store/selectors.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { usePaletteHandle } from '../../context/palette-handles.ts';
-import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';
+import type { NamedLine } from '../../charts/LineChart.tsx';
+import { TimelineChart } from '../../charts/TimelineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
@@ -110,14 +111,13 @@ function OffsetsChart({ partitionKey: key }: { readonly partitionKey: string }) 
         {strings.metrics.offsetsOf(key)}
         <small>{strings.metrics.offsets}</small>
       </h3>
-      <LineChart
+      <TimelineChart
         label={strings.metrics.offsetsOf(key)}
         timesUs={timesUs}
         lines={lines}
         height={132}
         fromZero={false}
-        right={74}
-        values="onRequest"
+        legend={{ width: 74, values: 'onRequest' }}
       />
     </section>
   );
@@ -223,12 +223,12 @@ export function MetricChart({ metric, hosts, strings, timesUs, series }: MetricC
           strings.metrics.meanings[metric.attribute] ??
           ''}
       </p>
-      <LineChart
+      <TimelineChart
         label={name}
         timesUs={timesUs}
         lines={lines}
         height={Math.max(56, 20 + hosts.length * 15)}
-        right={66}
+        legend={{ width: 66, values: 'always' }}
       />
     </div>
   );

@@ -1,4 +1,4 @@
-import type { LineStyle } from '../../charts/LineChart.tsx';
+import type { LineStyle } from '../../charts/ChartParts.tsx';
 
 const DASHES: readonly (string | undefined)[] = [undefined, '6 3', '2 2.5', '9 3 2 3', '1 4', '12 4'];
 
