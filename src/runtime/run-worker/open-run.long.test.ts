@@ -2,10 +2,13 @@ import 'fake-indexeddb/auto';
 import { expect, test, vi } from 'vitest';
 import { hashOf, newPlayer, playUntil } from '../in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
+import { smallMachines, smallProducer } from '../../scenario/format/small-machines.ts';
+import { reopenDevice } from '../storage/disk-writer.ts';
 import { stubBrowserStorage, opened, linkWith, RELOAD, MOMENT_US, killOf, given } from './open-run.test-support.ts';
 
 vi.mock('./spawn-workers.ts');
 vi.mock('./history-port.ts');
+vi.mock('../storage/disk-writer.ts', { spy: true });
 stubBrowserStorage();
 
 test('resumes at the opening time if reloaded before any disk is written', async () => {
@@ -113,6 +116,30 @@ test('boots every machine from its stored disk after a power cut of the whole cl
   while (run.bootedFromDisk.length < hosts.length && !run.notifications.some(({ type }) => type === 'failed'))
     await run.frames(1);
   expect(run.bootedFromDisk.toSorted()).toEqual(hosts);
+});
+
+test('the machines of a run with hardware need no Workers, and boot from their stored disks after a power cut', async () => {
+  const cluster = smallMachines({ assignment: [[1, 2, 3]], producer: smallProducer(20) });
+  const scenario = {
+    ...firstLook,
+    cluster,
+    commands: [
+      { atMs: 12_000, command: { type: 'powerOff', machine: 'b1' } },
+      { atMs: 13_000, command: { type: 'start', machine: 'b1' } },
+    ],
+  } as const;
+  vi.mocked(reopenDevice).mockClear();
+  const run = await opened({ kind: 'given', ...given, scenario, script: 'played', momentUs: 10_000_000 }, () => false);
+  await run.workersReady();
+  const untilUs = 18_000_000;
+  run.page.post({ type: 'runTo', atUs: untilUs });
+  while (((await run.shared())?.momentUs ?? untilUs) < untilUs) await run.frames(1);
+  const player = newPlayer(scenario, { seed: 1 });
+  playUntil(player, untilUs / 1000);
+  expect(await run.shared()).toMatchObject({ momentUs: untilUs, traceHash: hashOf(player) });
+  expect(run.booted).toEqual([]);
+  expect(vi.mocked(reopenDevice).mock.calls).toEqual([[expect.stringContaining('b1')]]);
+  expect(await run.workersReady()).toMatchObject({ status: { storage: 'indexeddb' } });
 });
 
 test('pauses exactly at a caption that asks for it, and continues on Play', async () => {

@@ -10,8 +10,10 @@ import { RunPersistence, type PersistedRun } from './run-persistence.ts';
 import type { RunRequest, ToRunWorker } from '../api/messages.ts';
 import { newRun, planOf, type Plan } from './plan-run.ts';
 import { spawnMachine } from './spawn-workers.ts';
+import { lazyCode } from '../workers/lazy-code.ts';
 
 const SYNC_POINT_INTERVAL_US = 250_000;
+const LOCAL_MACHINE = lazyCode(async () => (await import('../workers/local-machine.ts')).spawnLocalMachine);
 
 type OpenMessage = Extract<ToRunWorker, { type: 'open' }>;
 
@@ -55,6 +57,7 @@ export async function openRun(
   if (events.closed.aborted) await retained.store?.close();
   events.closed.throwIfAborted();
   const { plan } = retained;
+  const isShared = sharesWorker(plan.request);
   /** The latest move of the disks, if any. */
   let moving: Promise<void> | null = null;
   const persistence = new RunPersistence(retained, () => {
@@ -65,7 +68,7 @@ export async function openRun(
   events.closed.addEventListener('abort', () => void persistence.close());
   const conductor = new Conductor({
     history,
-    spawn: spawnMachine,
+    spawn: (host) => (isShared ? LOCAL_MACHINE.get()() : spawnMachine(host)),
     journal: persistence.journal,
     storageOf: (host) => persistence.storageOf(host),
     syncPointIntervalUs: SYNC_POINT_INTERVAL_US,
@@ -79,6 +82,7 @@ export async function openRun(
   // The run counts as open once it is replayed and stored, before the machines start.
   const halfway = Promise.withResolvers<OpenedRun>();
   const prepare = async (replayed: OpenedRun): Promise<void> => {
+    if (isShared) await LOCAL_MACHINE.load();
     await journalReplay(persistence, plan, replayed);
     halfway.resolve(replayed);
   };
@@ -95,6 +99,14 @@ export async function openRun(
     skipped: withoutIssued(plan.commands, replayed.commands),
     workersReady,
   };
+}
+
+/**
+ * Returns whether the machines run inside the run Worker instead of in one Worker each. A run with hardware has about a
+ * thousand windows in a second, and the messages for them would cost more than their steps.
+ */
+function sharesWorker({ scenario }: RunRequest): boolean {
+  return scenario.cluster.hardware !== undefined;
 }
 
 interface Boot {

@@ -19,6 +19,7 @@ import type {
   ToHistory,
   ToMachine,
 } from './messages.ts';
+import { HistoryBacklog } from './history-backlog.ts';
 import { MachineFailure, MachineWorkerHandle, type BootParams } from './machine-worker-handle.ts';
 import { errorMessage } from '../../engine/kernel/error-message.ts';
 
@@ -86,6 +87,7 @@ export class Conductor {
   private readonly options: ConductorOptions;
   private handles: MachineWorkerHandle[] = [];
   private readonly questions = new Map<number, { resolve(message: FromHistory): void; reject(error: Error): void }>();
+  private readonly backlog = new HistoryBacklog();
   private nextRequest = 1;
   private lookaheadUs = 1;
   private seed = 0;
@@ -192,9 +194,8 @@ export class Conductor {
   advanceTo(untilUs: InstantUs): Promise<void> {
     return this.exclusively(async () => {
       while (this.nowUs < untilUs && !this.broken) {
-        await this.window(untilUs);
-        this.options.history.post({ type: 'advance', toUs: this.nowUs });
-        await this.writeSyncPointIfDue();
+        await this.runToSyncPoint(untilUs);
+        if (this.isSyncPointDue()) await this.writeSyncPoint();
       }
     });
   }
@@ -247,6 +248,7 @@ export class Conductor {
   /** Waits for pending operations and terminates all Workers. */
   async close(): Promise<void> {
     this.broken = true;
+    this.backlog.abandon();
     await this.busy.catch(() => undefined);
     for (const handle of this.handles) handle.retire();
   }
@@ -296,6 +298,7 @@ export class Conductor {
   private onHistory(message: FromHistory): void {
     switch (message.type) {
       case 'markChecked':
+        this.backlog.remove();
         if (!message.equal)
           this.fail({
             kind: 'divergence',
@@ -306,6 +309,7 @@ export class Conductor {
         return;
       case 'failed':
         this.historyFailure = message.message;
+        this.backlog.abandon();
         this.fail({ kind: 'assertion', where: 'history', message: message.message, problem: null });
         for (const question of this.questions.values()) question.reject(new Error(message.message));
         return this.questions.clear();
@@ -369,6 +373,16 @@ export class Conductor {
     return handle;
   }
 
+  /** Runs windows until `untilUs` or the next sync point, and sends the history as far as they got, even after an error. */
+  private async runToSyncPoint(untilUs: InstantUs): Promise<void> {
+    try {
+      do await this.window(untilUs);
+      while (this.nowUs < untilUs && !this.broken && !this.isSyncPointDue());
+    } finally {
+      this.options.history.post({ type: 'advance', toUs: this.nowUs });
+    }
+  }
+
   private async window(untilUs: InstantUs): Promise<void> {
     const first = this.handles.reduce((min, handle) => Math.min(min, handle.nextUs), Infinity);
     const endUs = Math.min(untilUs, Math.max(this.nowUs + 1, first + this.lookaheadUs));
@@ -382,16 +396,20 @@ export class Conductor {
   private route(answer: Extract<FromMachine, { type: 'windowDone' }>, endUs: InstantUs): void {
     for (const outbound of answer.packets) {
       assert(outbound.firstArrivalUs >= endUs, 'packets to arrive after the window');
-      this.handleOf(outbound.to).takePackets(outbound.buffer, outbound.firstArrivalUs);
+      this.handleOf(outbound.to).takePackets(outbound.bundle, outbound.firstArrivalUs);
     }
   }
 
-  private async writeSyncPointIfDue(): Promise<void> {
-    if (this.nowUs - this.lastSyncPointUs < this.options.syncPointIntervalUs) return;
+  private isSyncPointDue(): boolean {
+    return this.nowUs - this.lastSyncPointUs >= this.options.syncPointIntervalUs;
+  }
+
+  private async writeSyncPoint(): Promise<void> {
     this.lastSyncPointUs = this.nowUs;
     this.options.history.post({ type: 'mark', lanes: await Promise.all(this.handles.map((handle) => handle.lanes())) });
-    const flushSequences: Record<string, number> = {};
-    for (const handle of this.handles) flushSequences[handle.host] = handle.flushSequence;
+    this.backlog.add();
+    const flushSequences = Object.fromEntries(this.handles.map(({ host, flushSequence }) => [host, flushSequence]));
     await this.options.journal.mark({ atUs: this.nowUs, flushSequences });
+    await this.backlog.untilShort();
   }
 }

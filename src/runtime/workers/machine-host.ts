@@ -43,6 +43,8 @@ export interface MachineDependencies {
   readonly openDevice: OpenDevice;
   readonly codecsFor: CodecsFor;
   readonly programsOf: (group: ProgramGroup) => Promise<Programs>;
+  /** True if all machines run in this thread. Their packets are then not encoded, and their logs share the records. */
+  readonly sharesThread?: boolean;
 }
 
 /**
@@ -52,7 +54,7 @@ export interface MachineDependencies {
  */
 export function serveMachine(
   port: Port<FromMachine, ToMachine>,
-  { openDevice, codecsFor, programsOf }: MachineDependencies,
+  { openDevice, codecsFor, programsOf, sharesThread = false }: MachineDependencies,
 ): void {
   let runner: Runner | null = null;
   let device: DeviceWriter | null = null;
@@ -86,7 +88,7 @@ export function serveMachine(
         if (message.usesZstd) await codecsFor(message);
         return runMachineWindow(
           port,
-          { runner: requireBooted(runner), device: requireBooted(device), powerDown },
+          { runner: requireBooted(runner), device: requireBooted(device), powerDown, sharesThread },
           message,
         );
       case 'checkpoint':
@@ -150,6 +152,7 @@ function toPoweredOffMachine(runner: Runner, isPersisted: boolean): PoweredOffMa
 interface Booted {
   readonly runner: Runner;
   readonly device: DeviceWriter;
+  readonly sharesThread: boolean;
   powerDown(runner: Runner): Promise<PoweredOffMachine>;
 }
 
@@ -161,13 +164,14 @@ async function runMachineWindow(
   const { runner, device } = booted;
   const wasPoweredOff = isPoweredOff(runner);
   if (window.topology !== null) runner.environment.topology = window.topology;
-  for (const buffer of window.packets) for (const packet of decodePackets(buffer)) acceptPacket(runner, packet);
+  for (const bundle of window.packets)
+    for (const packet of bundle instanceof ArrayBuffer ? decodePackets(bundle) : bundle) acceptPacket(runner, packet);
   for (const event of window.events) acceptEvent(runner, event);
   const output = newOutput();
   runWindow(runner, window.endUs, output);
   const last = output.deviceChanges[output.deviceChanges.length - 1];
   if (last !== undefined) await device.commit(output.deviceChanges, window.endUs);
-  const packets = outbound(output.packets);
+  const packets = outbound(output.packets, booted);
   const poweredOff = !wasPoweredOff && isPoweredOff(runner) ? await booted.powerDown(runner) : null;
   const powerCycled = wasPowerCycled(runner, window.events) ? await booted.powerDown(runner) : null;
   port.post(
@@ -180,12 +184,12 @@ async function runMachineWindow(
       poweredOff,
       powerCycled,
     },
-    packets.map((one) => one.buffer),
+    packets.map(({ bundle }) => bundle).filter((bundle) => bundle instanceof ArrayBuffer),
   );
 }
 
-/** Encodes the packets into one new buffer per receiver. */
-function outbound(packets: readonly Packet[]): OutboundPackets[] {
+/** Returns one bundle for each receiver. */
+function outbound(packets: readonly Packet[], { sharesThread }: Booted): OutboundPackets[] {
   const byReceiver = new Map<MachineRank, Packet[]>();
   for (const packet of packets) {
     const list = byReceiver.get(packet.to);
@@ -195,7 +199,7 @@ function outbound(packets: readonly Packet[]): OutboundPackets[] {
   const all: OutboundPackets[] = [];
   for (const [to, list] of byReceiver) {
     const firstArrivalUs = list.reduce((min, packet) => Math.min(min, packet.arrivesUs), Infinity);
-    all.push({ to, firstArrivalUs, buffer: encodePackets(list) });
+    all.push({ to, firstArrivalUs, bundle: sharesThread ? list : encodePackets(list) });
   }
   return all;
 }

@@ -4,7 +4,7 @@ import type { TraceHashState } from '../../engine/kernel/hash.ts';
 import type { MachineEvent, Topology } from '../../engine/machine/contract.ts';
 import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { StorageFailure } from '../storage/contract.ts';
-import type { PoweredOffMachine, FromMachine, MachineStorage, Port, ToMachine } from './messages.ts';
+import type { PoweredOffMachine, FromMachine, MachineStorage, PacketBundle, Port, ToMachine } from './messages.ts';
 import { needsDevice } from './needs-device.ts';
 
 /** The parameters that every machine receives at boot. */
@@ -48,7 +48,7 @@ export class MachineWorkerHandle {
   nextUs: InstantUs = Infinity;
   flushSequence: number;
   private readonly options: MachineWorkerHandleOptions;
-  private packets: ArrayBuffer[] = [];
+  private packets: PacketBundle[] = [];
   private events: MachineEvent[] = [];
   private topology: Topology | null = null;
   private port: Port<ToMachine, FromMachine>;
@@ -91,9 +91,9 @@ export class MachineWorkerHandle {
     return this.boot(checkpoint, params);
   }
 
-  /** Queues a buffer of packets for the next window. */
-  takePackets(buffer: ArrayBuffer, firstArrivalUs: InstantUs): void {
-    this.packets.push(buffer);
+  /** Queues packets for the next window. */
+  takePackets(bundle: PacketBundle, firstArrivalUs: InstantUs): void {
+    this.packets.push(bundle);
     this.nextUs = Math.min(this.nextUs, firstArrivalUs);
   }
 
@@ -118,7 +118,7 @@ export class MachineWorkerHandle {
     this.topology = null;
     const answer = await this.ask(
       { type: 'window', endUs, packets, events, topology, usesZstd: params.usesZstd },
-      packets,
+      packets.filter((bundle) => bundle instanceof ArrayBuffer),
     );
     assert(answer.type === 'windowDone', 'a window to be answered');
     this.nextUs = answer.nextUs;

@@ -1,6 +1,6 @@
 import type { InstantUs, MachineRank } from '../../engine/kernel/units.ts';
 import type { TraceHashState } from '../../engine/kernel/hash.ts';
-import type { MachineEvent, Topology } from '../../engine/machine/contract.ts';
+import type { MachineEvent, Packet, Topology } from '../../engine/machine/contract.ts';
 import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { StorageFailure } from '../storage/contract.ts';
@@ -23,11 +23,11 @@ export type ToMachine =
       /** True if the run may use zstd from now on. */
       readonly usesZstd: boolean;
     }
-  /** Runs all events before `endUs`. Each buffer in `packets` holds one sender's encoded packets. */
+  /** Runs all events before `endUs`. Each bundle in `packets` is from one sender. */
   | {
       readonly type: 'window';
       readonly endUs: InstantUs;
-      readonly packets: readonly ArrayBuffer[];
+      readonly packets: readonly PacketBundle[];
       readonly events: readonly MachineEvent[];
       readonly topology: Topology | null;
       readonly usesZstd: boolean;
@@ -75,11 +75,14 @@ export interface PoweredOffMachine {
   readonly hashes: ContentHashes | null;
 }
 
-/** The packets that one machine sent to another in a window. The buffer is transferred. */
+/** Packets are encoded into a buffer, which is transferred, unless all machines share a thread. */
+export type PacketBundle = ArrayBuffer | readonly Packet[];
+
+/** The packets that one machine sent to another in a window. */
 export interface OutboundPackets {
   readonly to: MachineRank;
   readonly firstArrivalUs: InstantUs;
-  readonly buffer: ArrayBuffer;
+  readonly bundle: PacketBundle;
 }
 
 /** A message from the conductor to the history Worker. Messages are handled in order. */

@@ -11,7 +11,9 @@ import { issueCommandNow, hashOf, newPlayer, playUntil } from '../in-process/pla
 import { StorageError } from '../storage/contract.ts';
 import { Conductor, type RunFailure } from './conductor.ts';
 import { serveHistory } from './history.ts';
+import { MAX_UNCHECKED_SYNC_POINTS } from './history-backlog.ts';
 import { loadPrograms } from './load-programs.ts';
+import { spawnLocalMachine } from './local-machine.ts';
 import { serveMachine } from './machine-host.ts';
 import type { FromHistory, FromMachine, ToHistory, ToMachine } from './messages.ts';
 import { openDevice } from './open-device.ts';
@@ -40,10 +42,13 @@ interface Faults {
   readonly journalling?: () => Promise<void> | void;
   /** No machine boots before this resolves. */
   readonly booting?: Promise<void>;
+  /** The history's answers to sync points wait for this. */
+  readonly checking?: Promise<void>;
+  readonly sharesThread?: boolean;
 }
 
 /** Creates the Worker runtime in this thread, with messages cloned as they are between Workers. */
-function unopened({ corrupt, journalling, booting }: Faults = {}): Live {
+function unopened({ corrupt, journalling, booting, checking, sharesThread }: Faults = {}): Live {
   const failures: RunFailure[] = [];
   const journal: IssuedCommand[] = [];
   const marks: number[] = [];
@@ -53,7 +58,13 @@ function unopened({ corrupt, journalling, booting }: Faults = {}): Live {
   let hash = (): string => '';
   const [historyPort, historyEnd] = portPair<ToHistory, FromHistory>();
   serveHistory(
-    historyEnd,
+    {
+      ...historyEnd,
+      post: (message) =>
+        checking !== undefined && message.type === 'markChecked'
+          ? void checking.then(() => historyEnd.post(message))
+          : historyEnd.post(message),
+    },
     {
       opened: ({ world }) => {
         hash = () => world.runners.map((runner) => hashStateToHex(runner.state.lanes)).join();
@@ -67,6 +78,7 @@ function unopened({ corrupt, journalling, booting }: Faults = {}): Live {
   const conductor = new Conductor({
     history: historyPort,
     spawn: (host) => {
+      if (sharesThread === true) return spawnLocalMachine();
       const [port, end] = portPair<ToMachine, FromMachine>();
       serveMachine(end, {
         openDevice: async (boot) => {
@@ -145,9 +157,14 @@ async function expectAsInOneThread(
 }
 
 describe('Worker runtime', () => {
-  test.each([13, 14])('plays the overloaded machines of host seed %i as one thread does', async (seed) => {
+  test.each([
+    { seed: 13, sharesThread: false },
+    { seed: 14, sharesThread: false },
+    { seed: 13, sharesThread: true },
+    { seed: 14, sharesThread: true },
+  ])('plays overloaded machines as one thread does (%o)', async ({ seed, sharesThread }) => {
     const run = hostRunOf(seed);
-    const { conductor, failures } = unopened();
+    const { conductor, failures } = unopened({ sharesThread });
     await conductor.open({ scenario: run.scenario, seed, commands: [], atUs: 0 }, async () => undefined);
     for (const { atUs, command } of run.commands) {
       await conductor.advanceTo(atUs);
@@ -157,6 +174,17 @@ describe('Worker runtime', () => {
     await conductor.advanceTo(end?.atUs ?? 0);
     expect(failures).toEqual([]);
     expect((await conductor.hashes()).hash).toBe(end?.hash);
+  });
+
+  test('the machines wait for a history that has fallen behind', async () => {
+    const checking = Promise.withResolvers<void>();
+    const { conductor, marks } = await live(1, { checking: checking.promise });
+    const advancing = conductor.advanceTo(OPENING_US + 8_000_000);
+    await vi.waitUntil(() => marks.length > MAX_UNCHECKED_SYNC_POINTS);
+    expect(marks).toHaveLength(MAX_UNCHECKED_SYNC_POINTS + 1);
+    checking.resolve();
+    await advancing;
+    expect(conductor.nowUs).toBe(OPENING_US + 8_000_000);
   });
 
   test('applies injected request faults as one thread does', async () => {
