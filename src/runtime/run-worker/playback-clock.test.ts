@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import type { Pace } from '../../projection/story/play-plan.ts';
 import { PlaybackClock } from './playback-clock.ts';
 
 const FRAME_MS = 16;
+const STEP = { kind: 'decision', atUs: 0, host: 'b1', event: { type: 'ProcessKilled' } } as const;
 
 /** Plays a number of frames on a simulated computer that advances a limited virtual time per frame. */
 async function played(pace: {
@@ -9,6 +11,7 @@ async function played(pace: {
   readonly mostUs: number;
   readonly frames: number;
   readonly hiddenMs?: number;
+  readonly plan?: Pace;
 }): Promise<PlaybackClock> {
   let nowUs = 0;
   const run = new PlaybackClock({
@@ -20,6 +23,7 @@ async function played(pace: {
   });
   run.begin(true);
   run.setSpeed(pace.speed);
+  run.setPace(pace.plan ?? null);
   for (let frame = 0; frame < pace.frames; frame++) {
     run.frame(frame * FRAME_MS + (frame > pace.frames / 2 ? (pace.hiddenMs ?? 0) : 0));
     await new Promise((resolve) => setImmediate(resolve));
@@ -36,6 +40,33 @@ test('reports the actual speed until the requested speed changes', async () => {
   expect(run.reachedSpeed).toBe(6);
   run.setSpeed(5);
   expect(run.reachedSpeed).toBeNull();
+});
+
+test('with Auto, reports a slow computer, but not a step that the plan slows down', async () => {
+  const plan = { lastCommandId: -1, maxSpeed: 30, segments: [] };
+  expect((await played({ speed: 1, mostUs: FRAME_MS * 500, frames: 200, plan })).reachedSpeed).toBe(0.5);
+  const segments = [{ fromUs: 100_000, untilUs: 200_000, speed: 0.05, isWait: false, step: STEP }];
+  expect(
+    (await played({ speed: 1, mostUs: Infinity, frames: 200, plan: { ...plan, segments } })).reachedSpeed,
+  ).toBeNull();
+});
+
+test('makes up for the frames that came during a long advance', async () => {
+  const targets: number[] = [];
+  const first = Promise.withResolvers<void>();
+  const run = new PlaybackClock({
+    nowUs: () => targets.at(-1) ?? 0,
+    advance: (toUs) => (targets.push(toUs), first.promise),
+    changed: () => undefined,
+    lastCommandId: () => -1,
+    hasStopped: () => false,
+  });
+  run.begin(true);
+  for (const wallMs of [0, 16, 32]) run.frame(wallMs);
+  first.resolve();
+  await new Promise((resolve) => setImmediate(resolve));
+  run.frame(48);
+  expect(targets).toEqual([0, 48_000]);
 });
 
 test('does not report reduced speed after the tab was hidden', async () => {
@@ -98,9 +129,8 @@ function paced(segment: { fromUs: number; untilUs: number; speed: number }) {
     lastCommandId: () => state.lastCommandId,
     hasStopped: () => false,
   });
-  const step = { kind: 'decision', atUs: 0, host: 'b1', event: { type: 'ProcessKilled' } } as const;
   clock.begin(true);
-  clock.setPace({ lastCommandId: 0, maxSpeed: 30, segments: [{ ...segment, isWait: false, step }] });
+  clock.setPace({ lastCommandId: 0, maxSpeed: 30, segments: [{ ...segment, isWait: false, step: STEP }] });
   clock.frame(0);
   const play = async (ms: number): Promise<number> => {
     for (let i = 0; i < ms / 10; i++) {

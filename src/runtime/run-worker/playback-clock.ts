@@ -1,6 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Speed } from '../api/session.ts';
-import { playFor, type Pace } from '../../projection/story/play-plan.ts';
+import { playFor, segmentAt, type Pace } from '../../projection/story/play-plan.ts';
+import { SpeedMeter } from './speed-meter.ts';
 
 /** The cap on a frame's duration, for a busy computer or a hidden tab. */
 const MAX_FRAME_MS = 200;
@@ -10,10 +11,8 @@ const STEP_MS = 1200;
 const MAX_US_PER_MS = 100_000;
 /** How long Auto holds the clock after a command, until the plan for its story arrives. */
 const PLAN_WAIT_MS = 500;
-/** The wall time over which the actual speed is measured. */
-const MEASUREMENT_WINDOW_MS = 1500;
-/** The actual speed is reported only below this fraction of the requested speed. */
-const SLOW_THRESHOLD = 0.8;
+/** A frame this long means that the tab was hidden, and not that the computer is slow. */
+const HIDDEN_MS = 1500;
 
 export interface PlaybackClockOptions {
   readonly nowUs: () => InstantUs;
@@ -32,13 +31,12 @@ export interface PlaybackClockOptions {
 export class PlaybackClock {
   playing = false;
   speed: Speed = 1;
-  /** The actual speed, rounded to one significant digit to avoid flicker, or null while the run keeps up. */
-  reachedSpeed: number | null = null;
-  /** The start of the current measurement interval. */
-  private since: { readonly wallMs: number; readonly nowUs: InstantUs } | null = null;
+  private readonly meter = new SpeedMeter();
   /** Whether the run was playing when the user left live mode. */
   private wasPlaying = false;
   private lastWallMs: number | null = null;
+  /** The wall time of the frames that came during an advance, which the next one makes up for. */
+  private skippedMs = 0;
   private advancing: Promise<void> | null = null;
   private travelling = false;
   /** Incremented by every action that invalidates a pending search for the next event. */
@@ -62,6 +60,11 @@ export class PlaybackClock {
     return this.playing || this.stopAt !== null;
   }
 
+  /** The actual speed, or null while the run keeps up. */
+  get reachedSpeed(): number | null {
+    return this.meter.reachedSpeed;
+  }
+
   get isPaced(): boolean {
     return this.pace !== null;
   }
@@ -69,19 +72,20 @@ export class PlaybackClock {
   begin(playing: boolean): void {
     this.playing = playing;
     this.lastWallMs = null;
+    this.skippedMs = 0;
   }
 
   play(playing: boolean): void {
     this.begin(playing);
     this.stopAt = null;
     this.orders += 1;
-    this.resetMeasurement();
+    this.meter.reset();
     this.options.changed();
   }
 
   setSpeed(speed: Speed): void {
     this.speed = speed;
-    this.resetMeasurement();
+    this.meter.reset();
     this.options.changed();
   }
 
@@ -130,13 +134,14 @@ export class PlaybackClock {
   frame(wallMs: number): void {
     const frameMs = this.lastWallMs === null ? 0 : wallMs - this.lastWallMs;
     // Skipped frames do not count while fast-forwarding, so that steps stay short.
-    const elapsedMs = Math.min(this.stopAt === null ? MAX_FRAME_MS : MAX_FRAME_MS / 2, frameMs);
+    const elapsedMs = Math.min(this.stopAt === null ? MAX_FRAME_MS : MAX_FRAME_MS / 2, this.skippedMs + frameMs);
     this.lastWallMs = wallMs;
-    if (this.pace !== null) this.resetMeasurement();
-    else if (this.playing && !this.travelling) this.measure(wallMs, frameMs);
+    const isPlaying = this.playing && !this.travelling;
+    this.skippedMs = isPlaying && this.stopAt === null && this.advancing !== null ? elapsedMs : 0;
+    if (isPlaying) this.measure(wallMs, frameMs);
     if (!this.isIdle() || !this.needsFrames) return;
     const pace = this.stopAt?.isPaced === false ? null : this.pace;
-    const isStale = pace !== null && pace.lastCommandId !== this.options.lastCommandId();
+    const isStale = this.isStale(pace);
     if (isStale && (this.staleMs += elapsedMs) < PLAN_WAIT_MS) return this.showCommand();
     const speed = this.stopAt === null ? this.speed : this.stopAt.usPerMs / 1000;
     const aimUs = playFor(isStale ? null : pace, speed, this.options.nowUs() + this.fractionUs, elapsedMs * 1000);
@@ -152,7 +157,7 @@ export class PlaybackClock {
   /** Suspends playback during a branch switch. */
   async travel<T>(work: () => Promise<T>): Promise<T> {
     this.travelling = true;
-    this.resetMeasurement();
+    this.meter.reset();
     this.stopAt = null;
     this.orders += 1;
     await this.advancing;
@@ -172,25 +177,18 @@ export class PlaybackClock {
     this.options.changed();
   }
 
-  private resetMeasurement(): void {
-    this.since = null;
-    this.reachedSpeed = null;
-  }
-
+  /** Only the plain speed is measured, because a plan asks for other speeds on purpose. */
   private measure(wallMs: number, frameMs: number): void {
     const nowUs = this.options.nowUs();
-    const { since } = this;
-    // A hidden tab gets no frames, which does not mean that the computer is slow.
-    if (since === null || frameMs >= MEASUREMENT_WINDOW_MS || this.options.isStarting?.() === true)
-      this.since = { wallMs, nowUs };
-    else if (wallMs - since.wallMs >= MEASUREMENT_WINDOW_MS) {
-      const speed = (nowUs - since.nowUs) / 1000 / (wallMs - since.wallMs);
-      const reached = speed < SLOW_THRESHOLD * this.speed ? Number(speed.toPrecision(1)) : null;
-      this.since = { wallMs, nowUs };
-      if (reached === this.reachedSpeed) return;
-      this.reachedSpeed = reached;
-      this.options.changed();
-    }
+    const before = this.meter.reachedSpeed;
+    const isPlanned = segmentAt(this.pace, this.speed, nowUs) !== null || this.isStale(this.pace);
+    if (isPlanned || frameMs >= HIDDEN_MS || this.options.isStarting?.() === true) this.meter.skip();
+    else this.meter.take({ wallMs, nowUs }, this.speed);
+    if (this.meter.reachedSpeed !== before) this.options.changed();
+  }
+
+  private isStale(pace: Pace | null): boolean {
+    return pace !== null && pace.lastCommandId !== this.options.lastCommandId();
   }
 
   private isIdle(): boolean {

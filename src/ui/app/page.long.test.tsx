@@ -94,11 +94,12 @@ describe('a run with legacy behaviour', () => {
 });
 
 test.each([
-  ['en', 'You chose 10×, but this computer only reaches 6×'],
-  ['ko', '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
-] as const)('shows the actual speed when it is below the requested one (%s)', async (language, hint) => {
+  ['en', 10, 'You chose 10×, but this computer only reaches 6×'],
+  ['ko', 10, '10×를 요청했지만 이 컴퓨터에서는 6×로 실행됩니다'],
+  ['en', 'Auto', 'This computer cannot keep up, so the run plays slower'],
+] as const)('says when the run plays slower than requested (%s, %s)', async (language, speed, hint) => {
   const { playground } = await show('failover', language);
-  act(() => playground.session.setSpeed(10));
+  if (speed !== 'Auto') act(() => playground.session.setSpeed(speed));
   const tell = (reachedSpeed: number | null): Promise<void> =>
     act(async () =>
       playground.store.setState(({ status }) => ({

@@ -92,6 +92,7 @@ export const en = {
     pause: 'Pause',
     previous: 'Previous event',
     speedOf: (speed: string) => `${speed}×`,
+    cannotKeepUp: 'This computer cannot keep up, so the run plays slower',
     slowerHint: (asked: string, reached: string) => `You chose ${asked}×, but this computer only reaches ${reached}×`,
     moment: 'Displayed time',
     scrub: 'Drag to go back in time. Shift and an arrow key jump between events.',

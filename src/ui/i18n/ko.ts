@@ -91,6 +91,7 @@ export const ko: Dictionary = {
     pause: '일시 정지',
     previous: '이전 이벤트',
     speedOf: (speed) => `${speed}×`,
+    cannotKeepUp: '이 컴퓨터가 따라가지 못해 느리게 재생합니다',
     slowerHint: (asked, reached) => `${asked}×를 요청했지만 이 컴퓨터에서는 ${reached}×로 실행됩니다`,
     moment: '보고 있는 시점',
     scrub: '끌면 과거를 볼 수 있습니다. Shift와 화살표 키로 다음 이벤트로 이동합니다',
