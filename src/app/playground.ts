@@ -17,7 +17,7 @@ import type { SharedRun } from '../scenario/links/shared-run.ts';
 import { phaseOf, sessionLifecycle } from './session/lifecycle.ts';
 import type { ComparedDelta } from '../runtime/api/time.ts';
 import type { ReadingsWatch } from '../runtime/expressions/readings.ts';
-import { throttleLargeCluster } from './store/large-cluster.ts';
+import { followViewRate } from './store/view-rate.ts';
 import { followDetailedSetting } from './store/levels.ts';
 import { sharedSubscription } from './store/shared-subscription.ts';
 import {
@@ -133,7 +133,7 @@ export function startPlayground(session: Session, preferences: Preferences): Pla
   const unsubscribeFiles = syncFilesSubscription(store, session);
   const unsubscribeBudget = watchMemoryBudget(store, session);
   const unsubscribePace = followPace(store, session);
-  const unsubscribeThrottle = throttleLargeCluster(store, session);
+  const unsubscribeThrottle = followViewRate(store, session);
   const unsubscribeLevel = followDetailedSetting(store);
   // The stage draws the messages of its story, so the view lists the others only for a panel that asks.
   session.watchMessages('ofAdmins');

@@ -52,3 +52,12 @@ test("the user's speed outlasts a lesson's speed and a new run", () => {
   store.setState({ phase: 'paused' });
   expect(session.setSpeed.mock.calls).toEqual([[2], [2]]);
 });
+
+test('under load, Auto plays Cluster in real time without a plan, and still follows one in Replicas', () => {
+  const { store, session, maxSpeed } = followed();
+  store.setState(({ view }) => ({ view: { ...view, run: { ...view.run, hardware: {} } } }));
+  setUiState(store, { level: 'cluster' });
+  expect([maxSpeed(), session.watchPace.mock.lastCall]).toEqual([null, [false]]);
+  setUiState(store, { level: 'replicas' });
+  expect([maxSpeed(), session.watchPace.mock.lastCall]).toEqual([30, [true]]);
+});

@@ -2,6 +2,7 @@ import { segmentAt, type Pace } from '../../projection/story/play-plan.ts';
 import type { PaceSegment } from '../../projection/story/pace-plan.ts';
 import type { Session } from '../../runtime/api/session.ts';
 import type { PlaygroundState, PlaygroundStore } from './playground-store.ts';
+import { showsLoad } from './under-load.ts';
 
 /** Faster than this, the machines' Workers could not keep up. */
 const MAX_SPEED = 30;
@@ -12,6 +13,11 @@ const CAPTION_READING_US = 6_000_000;
 /** Returns whether Auto sets the pace. A served cluster stays in real time. */
 export function isAutoPace({ chosenSpeed, offersAutoPace, status }: PlaygroundState): boolean {
   return chosenSpeed === null && offersAutoPace && status?.host !== 'served';
+}
+
+/** Under load, Cluster has no message to slow down for and its charts need real time, so Auto needs no plan. */
+function followsPlan(state: PlaygroundState): boolean {
+  return isAutoPace(state) && !showsLoad(state);
 }
 
 /** Returns the part of Auto's plan that changes the speed at the displayed time, if any. */
@@ -26,21 +32,21 @@ export function followPace(store: PlaygroundStore, session: Session): () => void
   return store.subscribe((state, before) => {
     const hasOpened = before.phase === 'loading' && state.phase !== 'loading';
     const speed = state.chosenSpeed ?? state.baseSpeed;
-    const [next, isAuto] = [paceOf(state), isAutoPace(state)];
+    const [next, needsPlan] = [paceOf(state), followsPlan(state)];
     const isNewPace = hasOpened || next?.segments !== pace?.segments || next?.maxSpeed !== pace?.maxSpeed;
-    const isNewWatch = isAuto !== isWatched;
-    [pace, isWatched] = [next, isAuto];
-    if (isNewWatch) session.watchPace(isAuto);
+    const isNewWatch = needsPlan !== isWatched;
+    [pace, isWatched] = [next, needsPlan];
+    if (isNewWatch) session.watchPace(needsPlan);
     if (isNewPace) session.setPace(next);
     if (speed !== (hasOpened ? (state.status?.speed ?? 1) : (before.chosenSpeed ?? before.baseSpeed)))
       session.setSpeed(speed);
   });
 }
 
-/** Returns Auto's plan with its speed limit, or null at a fixed speed. */
+/** Returns Auto's plan with its speed limit, or null if playback follows none. */
 export function paceOf(state: PlaygroundState): Pace | null {
   const { pacePlan, stageStory } = state;
-  return pacePlan === null || stageStory === null || !isAutoPace(state)
+  return pacePlan === null || stageStory === null || !followsPlan(state)
     ? null
     : { ...pacePlan, maxSpeed: maxSpeedOf(state) };
 }

@@ -25,12 +25,9 @@ export function projectStory(world: World, watch: StoryWatch, builder: StoryBuil
   const busyLinks = busyLinksOf(builder.tracker.messages, nowUs);
   const isOnBusyLink = ({ client, server, key, state, isLabelled }: StoryMessage): boolean =>
     !isLabelled && state === 'travelling' && busyLinks.some((link) => link.id === `${client} ${server} ${key}`);
-  const messages = [
-    ...builder.tracker.messages.flatMap(
-      (tracked) => currentMessage(world, builder, tracked, settleUs * LOST_SETTLES) ?? [],
-    ),
-    ...cutMessages(world, watch, builder, settleUs * LOST_SETTLES),
-  ].filter((message) => !isOnBusyLink(message));
+  const messages = drawnMessages(world, watch, builder, settleUs * LOST_SETTLES).filter(
+    (message) => !isOnBusyLink(message),
+  );
   return {
     cause: builder.frame.cause,
     record: builder.record,
@@ -43,6 +40,20 @@ export function projectStory(world: World, watch: StoryWatch, builder: StoryBuil
     busyLinks,
     settleUs,
   };
+}
+
+/** Under load, Cluster draws rates instead of messages. */
+function drawnMessages(
+  world: World,
+  watch: StoryWatch,
+  builder: StoryBuilder,
+  lostForUs: number,
+): readonly StoryMessage[] {
+  if (watch.stage === 'cluster' && world.profile.machine.hardware !== null) return [];
+  return [
+    ...builder.tracker.messages.flatMap((tracked) => currentMessage(world, builder, tracked, lostForUs) ?? []),
+    ...cutMessages(world, watch, builder, lostForUs),
+  ];
 }
 
 function currentMessage(

@@ -7,7 +7,12 @@ import type { StoryCause } from './story-view.ts';
 import { dateAt } from '../clock.ts';
 
 /** How long after its cause a story can last. This covers the default timeouts of a session and of a transaction. */
-export const STORY_US = 75_000_000;
+const STORY_US = 75_000_000;
+/**
+ * A story is replayed before a level can draw it, and a second under load costs many idle ones. This still covers a
+ * broker's session timeout in both modes.
+ */
+const LOADED_STORY_US = 25_000_000;
 /** The headline says what was done for this long after an action, and Auto does not hurry meanwhile. */
 export const READING_US = 2_500_000;
 /** No sample record is followed for this long after an action. */
@@ -53,7 +58,7 @@ export function storyFrameOf(world: World): StoryFrame {
   const last = actions.at(-1);
   // The links of a served cluster are too short to see, and its traffic is too heavy to replay for long.
   const leadUs = world.scenario.cluster.timing === 'fast' ? LEAD_US / 10 : LEAD_US;
-  if (last === undefined || nowUs - last.atUs >= STORY_US)
+  if (last === undefined || nowUs - last.atUs >= storyUsOf(world))
     return { startUs: Math.max(0, nowUs - (nowUs % SAMPLE_PERIOD_US) - leadUs), cause: null, hosts: [], sent: null };
   const { id, atUs, command } = last;
   const produced = actions.findLast((one) => one.command.type === 'produce' && atUs - one.atUs < FOLLOW_US);
@@ -63,6 +68,11 @@ export function storyFrameOf(world: World): StoryFrame {
     hosts: actions.filter((one) => atUs - one.atUs < CLICK_US).flatMap((one) => hostOf(one.command) ?? []),
     sent: produced === undefined ? null : sentRecordOf(world, produced),
   };
+}
+
+/** Returns how long after its cause a story of this run can last. */
+export function storyUsOf({ profile }: World): number {
+  return profile.machine.hardware === null ? STORY_US : LOADED_STORY_US;
 }
 
 export function isSameFrame(a: StoryFrame, b: StoryFrame): boolean {

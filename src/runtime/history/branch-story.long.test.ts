@@ -6,6 +6,7 @@ import { playFor } from '../../projection/story/play-plan.ts';
 import type { StoryView } from '../../projection/story/story-view.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import { groupMemberOf, ordersTopic, shareConsumerSpec } from '../../scenario/format/building-blocks.ts';
+import { smallMachines, smallProducer } from '../../scenario/format/small-machines.ts';
 import { StoryRun } from '../../testing/story-run.ts';
 import { BranchStory } from './branch-story.ts';
 import { StoryLookahead } from './story-lookahead.ts';
@@ -333,4 +334,28 @@ describe('Auto', () => {
     const outcomes = new Set(run.advance(1).steps.map((step) => outcomeUsOf(step) + 1));
     expect(stops).toEqual([...outcomes].sort((a, b) => a - b));
   });
+});
+
+describe('under load', () => {
+  const loaded = (mode: ClusterMode): Scenario => ({
+    ...defaultCluster,
+    cluster: { ...smallMachines({ assignment: [[1, 2, 3]], producer: smallProducer(3) }), mode },
+  });
+
+  test('Cluster has no messages, and Replicas still has them', () => {
+    const messagesIn = (stage: 'cluster' | 'replicas') =>
+      new StoryRun(loaded('kraft'), { stage }, 10_000).advance(100).messages;
+    expect(messagesIn('cluster')).toEqual([]);
+    expect(messagesIn('replicas')).not.toEqual([]);
+  });
+
+  test.each(['kraft', 'zookeeper'] as const)(
+    'a story covers a failover, and then needs no long replay (%s)',
+    (mode) => {
+      const run = new StoryRun(loaded(mode), { stage: 'cluster' }, 20_000);
+      run.issue(KILL_LEADER);
+      expect(stepsOf(run.advance(24_000))).toContain('LeaderElected');
+      expect(run.advance(2000).cause).toBeNull();
+    },
+  );
 });

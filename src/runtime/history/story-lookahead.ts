@@ -4,7 +4,13 @@ import { checkpointWorld, restoreWorld, runUntil } from '../../engine/world/worl
 import { isDiskEvent, isPaced } from '../../projection/story/disk-steps.ts';
 import { outcomeUsOf, paceSegments, type PacePlan } from '../../projection/story/pace-plan.ts';
 import { settleUsOf } from '../../projection/story/project-story.ts';
-import { ACTION_US, READING_US, SAMPLE_PERIOD_US, STORY_US, storyFrameOf } from '../../projection/story/story-frame.ts';
+import {
+  ACTION_US,
+  READING_US,
+  SAMPLE_PERIOD_US,
+  storyFrameOf,
+  storyUsOf,
+} from '../../projection/story/story-frame.ts';
 import { StoryLog } from '../../projection/story/story-log.ts';
 import { StoryBuilder } from '../../projection/story/story-builder.ts';
 import type { StoryStep, StoryWatch } from '../../projection/story/story-view.ts';
@@ -57,7 +63,7 @@ export class StoryLookahead {
       world.nowUs <= this.endUs &&
       nextCommandId(world) === nextCommandId(this.ahead) &&
       storyFrameOf(world).cause?.commandId === this.builder.frame.cause?.commandId &&
-      (this.builder.frame.cause !== null || world.nowUs < this.startUs + STORY_US)
+      (this.builder.frame.cause !== null || world.nowUs < this.startUs + storyUsOf(world))
     );
   }
 
@@ -66,7 +72,7 @@ export class StoryLookahead {
     const { ahead } = this;
     const { cause } = this.builder.frame;
     const sampleUs = this.watch.followsSamples ? nowUs + SAMPLE_PERIOD_US : 0;
-    const untilUs = Math.min(this.endUs, cause === null ? sampleUs : cause.atUs + STORY_US);
+    const untilUs = Math.min(this.endUs, cause === null ? sampleUs : cause.atUs + storyUsOf(ahead));
     const limit = Math.min(ahead.stepCount + STEPS_PER_CALL, this.startStepCount + MAX_STEPS);
     if (ahead.nowUs >= untilUs || ahead.stepCount >= limit) return false;
     while (ahead.nowUs < untilUs && ahead.stepCount < limit) {

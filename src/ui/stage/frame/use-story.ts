@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { focusPartition, showsNetwork } from '../../../app/store/selectors.ts';
+import { showsLoad } from '../../../app/store/under-load.ts';
 import type { StoryWatch } from '../../../projection/story/story-view.ts';
 import { isCloseUp } from '../../../scenario/links/view-state.ts';
 import { usePage, usePlayground } from '../../context/playground-context.tsx';
@@ -24,9 +25,10 @@ function storyWatchOf(state: PlaygroundState): StoryWatch | null {
 }
 
 /** A lesson says whether records are its subject. Otherwise they are, until the user or a caption names another. */
-function followsSamples({ uiState, time, view, story }: PlaygroundState): boolean {
-  // A close-up draws every batch without slowing down.
-  if (isCloseUp(uiState.level)) return false;
+function followsSamples(state: PlaygroundState): boolean {
+  const { uiState, time, view, story } = state;
+  // A close-up draws every batch without slowing down, and Cluster under load draws none.
+  if (isCloseUp(uiState.level) || showsLoad(state)) return false;
   if (uiState.revealed !== null) return uiState.revealed.samples;
   return (story?.captions.length ?? 0) === 0 && !time.userCommands.some(({ atUs }) => atUs <= view.nowUs);
 }

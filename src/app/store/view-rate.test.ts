@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
+import type { View } from '../../projection/view.ts';
 import { startPlayground } from '../playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
-import { setUiState } from '../store/playground-store.ts';
+import { setUiState } from './playground-store.ts';
 
 const repeated = <T>(list: readonly T[], length: number) => Array.from({ length }, () => list[0] as T);
 
-test('throttles views only while Cluster draws a large cluster', () => {
+test.each<[string, (view: View) => Partial<View>]>([
+  ['a large cluster', (view) => ({ brokers: repeated(view.brokers, 12), partitions: repeated(view.partitions, 200) })],
+  ['a run with hardware', ({ run }) => ({ run: { ...run, hardware: {} } })],
+])('throttles views only while Cluster draws %s', (_, change) => {
   const pauses: number[] = [];
   const session = fixtureSession('failover', { nowMs: () => 0, everyFrame: () => () => undefined });
   const { store } = startPlayground(
@@ -14,9 +18,7 @@ test('throttles views only while Cluster draws a large cluster', () => {
   );
   setUiState(store, { level: 'cluster' });
   expect(pauses).toEqual([]);
-  store.setState(({ view }) => ({
-    view: { ...view, brokers: repeated(view.brokers, 12), partitions: repeated(view.partitions, 200) },
-  }));
+  store.setState(({ view }) => ({ view: { ...view, ...change(view) } }));
   setUiState(store, { level: 'replicas' });
   expect(pauses).toEqual([80, 0]);
 });
