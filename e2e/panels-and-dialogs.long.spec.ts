@@ -32,6 +32,7 @@ const DIALOGS: Readonly<Record<Exclude<DialogName, 'palette' | 'breakIt' | 'hand
     addPartitions: 'Add partitions',
     deleteTopic: 'Delete the topic',
     resetOffsets: 'Reset offsets',
+    quota: 'Quota…',
     branches: en.time.branches,
     glossary: 'Glossary',
     shortcuts: 'Keyboard',

@@ -1,5 +1,5 @@
 import type { BrokerState } from '../engine/broker/state/broker-state.ts';
-import { mapKeys } from '../engine/kernel/persistent-map.ts';
+import { mapEntries, mapKeys } from '../engine/kernel/persistent-map.ts';
 import { QUOTA_KINDS, type QuotaKind } from '../engine/metadata/client-quotas.ts';
 
 /** A client id whose produced or fetched bytes a broker measures. */
@@ -11,4 +11,15 @@ export interface MeteredClient {
 /** Returns the client ids that a broker has measured since it started. It measures none until there is a quota. */
 export function meteredClientsOf({ clientQuotas }: BrokerState): readonly MeteredClient[] {
   return QUOTA_KINDS.flatMap((kind) => mapKeys(clientQuotas[kind].sensors).map((clientId) => ({ kind, clientId })));
+}
+
+/** The quota of a client id, or with `DEFAULT_CLIENT` the default. */
+export interface AppliedQuota extends MeteredClient {
+  readonly bytesPerSecond: number;
+}
+
+export function quotasOf({ clientQuotas }: BrokerState): readonly AppliedQuota[] {
+  return QUOTA_KINDS.flatMap((kind) =>
+    mapEntries(clientQuotas[kind].limits).map(([clientId, bytesPerSecond]) => ({ kind, clientId, bytesPerSecond })),
+  );
 }

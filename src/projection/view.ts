@@ -1,7 +1,7 @@
 import type { BrokerConfigSources } from '../engine/configs/broker-sources.ts';
 import type { ConfigTexts } from '../engine/configs/config-def.ts';
 import type { InvariantId } from '../engine/invariants/invariant.ts';
-import type { MeteredClient } from './metered-clients.ts';
+import type { AppliedQuota, MeteredClient } from './metered-clients.ts';
 import type { Hardware } from '../engine/kernel/hardware.ts';
 import type { BrokerId, HostName, InstantUs, LeaderEpoch, Offset } from '../engine/kernel/units.ts';
 import type { FeatureSwitches } from '../engine/protocol/features.ts';
@@ -228,6 +228,8 @@ export interface BrokerView {
   readonly offlineLogDirs: readonly string[];
   /** The client ids that the broker has metrics for. This is omitted if there are none. */
   readonly meteredClients?: readonly MeteredClient[];
+  /** The client quotas that the broker applies. This is omitted if there are none. */
+  readonly quotas?: readonly AppliedQuota[];
   /** One for each partition that the broker has a log of or is assigned, in the order of `View.partitions`. */
   readonly replicas: readonly ReplicaView[];
 }

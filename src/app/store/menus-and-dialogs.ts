@@ -23,6 +23,7 @@ export type DialogName =
   | 'addPartitions'
   | 'deleteTopic'
   | 'resetOffsets'
+  | 'quota'
   | 'branches'
   | 'glossary'
   | 'palette'

@@ -14,7 +14,7 @@ import { externalsOf } from '../clients/project-externals.ts';
 import { groupsOf } from '../groups/project-groups.ts';
 import { linksOf } from '../links.ts';
 import { lossesOf } from '../losses.ts';
-import { meteredClientsOf } from '../metered-clients.ts';
+import { meteredClientsOf, quotasOf } from '../metered-clients.ts';
 import { messagesOf } from '../messages.ts';
 import { effectiveMinIsr, minIsrOf } from '../min-isr.ts';
 import { memoize } from '../memoize.ts';
@@ -214,6 +214,7 @@ function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: 
   const replicas: readonly ReplicaView[] =
     broker === null ? replicasOfFiles(source, logDirs, partitions) : replicasOfRunning(broker, source, partitions);
   const meteredClients = broker === null ? [] : meteredClientsOf(broker);
+  const quotas = broker === null ? [] : quotasOf(broker);
   const view: BrokerView = {
     host: spec.host,
     brokerId: program.brokerId,
@@ -228,6 +229,7 @@ function brokerOf(runner: Runner, partitions: readonly PartitionView[], codecs: 
     logDirs: logDirs.map((dir) => dir.path),
     offlineLogDirs: broker === null ? [] : broker.logDirs.offline.map((dir) => dir.path),
     ...(meteredClients.length === 0 ? {} : { meteredClients }),
+    ...(quotas.length === 0 ? {} : { quotas }),
     replicas,
   };
   return [view];

@@ -2,6 +2,8 @@ import { validateTopicName } from '../../engine/broker/metadata/topic-name.ts';
 import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import { threeBrokers, CITY_KEYS, groupMemberOf, QUICK_METADATA } from '../format/building-blocks.ts';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
+import type { RunIntro } from '../links/shared-run.ts';
+import { onSmallMachines } from './under-load.ts';
 
 /** The zones of the brokers and clients in each layout. A tie-breaker is one more zone, with one server of the quorum. */
 export const ZONE_LAYOUTS = {
@@ -25,6 +27,8 @@ export interface ClusterSettings {
   readonly minIsr: number;
   readonly acks: '0' | '1' | 'all';
   readonly consumers: number;
+  /** Small machines always have Kafka's timing, because slow motion would hide their limits. */
+  readonly machines: 'unlimited' | 'small';
   readonly timing: 'classroom' | 'kafka';
 }
 
@@ -39,6 +43,7 @@ export const DEFAULT_SETTINGS: ClusterSettings = {
   minIsr: 2,
   acks: 'all',
   consumers: 1,
+  machines: 'unlimited',
   timing: 'classroom',
 };
 
@@ -75,10 +80,12 @@ export function validateSettings(settings: ClusterSettings): SettingsError | nul
 }
 
 /** Returns a scenario with one topic, one producer of readable values and one consumer group. */
-export function newClusterScenario(
-  settings: ClusterSettings,
-  { title, note }: { readonly title: string; readonly note: string },
-): Scenario {
+export function newClusterScenario(settings: ClusterSettings, intro: RunIntro): Scenario {
+  const scenario = withUnlimitedMachines(settings, intro);
+  return settings.machines === 'small' ? onSmallMachines(scenario) : scenario;
+}
+
+function withUnlimitedMachines(settings: ClusterSettings, { title, note }: RunIntro): Scenario {
   const { mode, zookeeperServers, brokers, topic, partitions, replicationFactor, minIsr, acks, consumers } = settings;
   const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
   const racks: readonly string[] = ZONE_LAYOUTS[settings.zones];

@@ -15,6 +15,16 @@ export const SMALL_MACHINES = {
   compressionNsPerByte: { gzip: 8000, snappy: 2500, lz4: 2000, zstd: 4000 },
 } as const satisfies Hardware;
 
+export const SMALL_BROKER_CONFIGS: Configs = {
+  'num.io.threads': '1',
+  'replica.fetch.max.bytes': '131072',
+  'offsets.topic.num.partitions': '1',
+  'group.initial.rebalance.delay.ms': '0',
+};
+
+/** Small machines carry this many records per second with any settings. */
+export const LIGHT_LOAD = 3;
+
 /** Returns a cluster of small machines with Kafka's timing. It has a producer, the group `billing` and the topic `orders`. */
 export function smallMachines({
   assignment,
@@ -28,12 +38,7 @@ export function smallMachines({
     timing: 'kafka',
     hardware: SMALL_MACHINES,
     brokers: [...new Set(assignment.flat())].toSorted((a, b) => a - b).map((brokerId) => ({ brokerId })),
-    brokerConfigs: {
-      'num.io.threads': '1',
-      'replica.fetch.max.bytes': '131072',
-      'offsets.topic.num.partitions': '1',
-      'group.initial.rebalance.delay.ms': '0',
-    },
+    brokerConfigs: SMALL_BROKER_CONFIGS,
     topics: [
       {
         topic: 'orders',

@@ -11,6 +11,7 @@ import { CorruptPageDialog } from '../dialogs/CorruptPageDialog.tsx';
 import { CreateTopicDialog } from '../dialogs/CreateTopicDialog.tsx';
 import { ElectLeaderDialog } from '../dialogs/ElectLeaderDialog.tsx';
 import { OpenDialog } from '../dialogs/OpenDialog.tsx';
+import { QuotaDialog } from '../dialogs/QuotaDialog.tsx';
 import { ReassignDialog } from '../dialogs/ReassignDialog.tsx';
 import { ResetOffsetsDialog } from '../dialogs/ResetOffsetsDialog.tsx';
 import { SaveDialog } from '../dialogs/SaveDialog.tsx';
@@ -63,6 +64,8 @@ export function Dialogs() {
       return <DeleteTopicDialog />;
     case 'resetOffsets':
       return <ResetOffsetsDialog />;
+    case 'quota':
+      return <QuotaDialog />;
     case 'branches':
       return <BranchesDialog />;
     case 'glossary':

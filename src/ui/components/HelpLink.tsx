@@ -16,6 +16,7 @@ export const HELP_PAGES = [
   'check/drill',
   'check/search',
   'reference/lesson-format',
+  'reference/quotas',
 ] as const;
 
 export type HelpPage = (typeof HELP_PAGES)[number];

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
+import { LIGHT_LOAD, smallConsumer, smallProducer } from '../../scenario/format/small-machines.ts';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { topicInNeedOf } from '../menus/addition-commands.ts';
 import { sampleRecords } from '../menus/sample-records.ts';
@@ -11,6 +12,10 @@ import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { shownGroup } from '../panels/clients/shown-client.ts';
 import { CompareCodecsLink } from '../stage/producer/codecs/CompareCodecsLink.tsx';
 
+function isOnSmallMachines({ view }: PlaygroundState): boolean {
+  return view.run.hardware !== undefined;
+}
+
 export function AddProducerDialog() {
   const { playground } = usePage();
   const strings = useStrings();
@@ -18,8 +23,9 @@ export function AddProducerDialog() {
   const [name, setName] = useState(usePlayground(({ view }) => freeName(view, 'producer-')));
   const [topic, setTopic] = useState(() => topicInNeedOf(playground.store.getState().view, 'producer') ?? '');
   const [acks, setAcks] = useState('all');
-  const [rate, setRate] = useState('2');
-  const [keys, setKeys] = useState('6');
+  const small = usePlayground(isOnSmallMachines) ? smallProducer(LIGHT_LOAD) : null;
+  const [rate, setRate] = useState(String(small?.recordsPerSecond ?? 2));
+  const [keys, setKeys] = useState(String(small?.keyCount ?? 6));
   const [codec, setCodec] = useState('none');
   const [transactionalId, setTransactionalId] = useState('');
   /** Transactions need an idempotent producer, which needs `acks=all`. */
@@ -32,14 +38,17 @@ export function AddProducerDialog() {
       type: 'addProducer',
       name,
       config: {
+        ...(small === null
+          ? sampleRecords(playground.store.getState().view, { name, topic, keyCount: Number(keys) })
+          : { ...small, topic, keyCount: Number(keys) }),
         configs: {
+          ...small?.configs,
           acks,
           ...(codec === 'none' ? {} : { 'compression.type': codec }),
           ...(acks === 'all' ? {} : { 'enable.idempotence': 'false' }),
           ...(transactionalId === '' ? {} : { 'transactional.id': transactionalId }),
         },
         recordsPerSecond: Number(rate),
-        ...sampleRecords(playground.store.getState().view, { name, topic, keyCount: Number(keys) }),
       },
     });
   return (
@@ -143,8 +152,10 @@ export function AddConsumerDialog() {
   );
   const [processingMs, setProcessingMs] = useState('0');
   const [commit, setCommit] = useState<Commit>('auto');
+  const isSmall = usePlayground(isOnSmallMachines);
   const config: ConsumerSpec = {
     configs: {
+      ...(isSmall ? smallConsumer(group).configs : {}),
       'auto.offset.reset': reset,
       ...(isolation === 'read_committed' ? { 'isolation.level': isolation } : {}),
       ...(strategy === undefined ? {} : { 'partition.assignment.strategy': strategy }),

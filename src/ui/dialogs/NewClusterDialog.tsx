@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
+import { runFromStart } from '../../scenario/links/run-from-start.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { Field, Modal } from '../components/Modal.tsx';
 import { usePage, useStrings, usePlayground } from '../context/playground-context.tsx';
@@ -45,15 +45,7 @@ export function NewClusterDialog() {
     const written = { title: intro.title.trim() || strings.defaultTitle, note: intro.note.trim() };
     const scenario = newClusterScenario(settings, written);
     playground.openRun({
-      scenario,
-      seed: scenario.seed,
-      script: 'played',
-      commands: [],
-      momentUs: openingTimeOf(scenario),
-      engineVersion: null,
-      traceHash: null,
-      branch: null,
-      look: {},
+      ...runFromStart(scenario, settings.machines === 'small' ? { stage: 'cluster' } : {}),
       ...(written.note === '' ? {} : { intro: written }),
     });
   };
@@ -124,16 +116,14 @@ export function NewClusterDialog() {
         {count('partitions')}
         {count('replicationFactor')}
         {count('minIsr')}
-        <div className="two-columns">
-          <ChoiceField
-            label={strings.fields.acks}
-            value={settings.acks}
-            options={['0', '1', 'all'] as const}
-            onChange={(acks) => set({ acks })}
-          />
-        </div>
+        <ChoiceField
+          label={strings.fields.acks}
+          value={settings.acks}
+          options={['0', '1', 'all'] as const}
+          onChange={(acks) => set({ acks })}
+        />
         {count('consumers')}
-        <TimingField value={settings.timing} onChange={(timing) => set({ timing })} />
+        <SpeedFields settings={settings} onChange={set} />
       </div>
       <SettingsSummary settings={settings} error={error} />
       <IntroFields intro={intro} defaultTitle={strings.defaultTitle} onChange={setIntro} />
@@ -141,23 +131,38 @@ export function NewClusterDialog() {
   );
 }
 
-interface TimingProps {
-  readonly value: ClusterSettings['timing'];
-  readonly onChange: (timing: ClusterSettings['timing']) => void;
+interface SpeedProps {
+  readonly settings: ClusterSettings;
+  readonly onChange: (change: Partial<ClusterSettings>) => void;
 }
 
-function TimingField({ value, onChange }: TimingProps) {
+/** The machines and the timing, which small machines decide. */
+function SpeedFields({ settings, onChange }: SpeedProps) {
   const { newCluster, timing } = useStrings();
+  const isSmall = settings.machines === 'small';
   return (
-    <Field label={newCluster.fields.timing}>
-      <select
-        value={value}
-        onChange={(event) => onChange(event.currentTarget.value === 'kafka' ? 'kafka' : 'classroom')}
-      >
-        <option value="classroom">{timing.classroom}</option>
-        <option value="kafka">{timing.kafka}</option>
-      </select>
-    </Field>
+    <>
+      <div className="two-columns">
+        <ChoiceField
+          label={newCluster.fields.machines}
+          value={settings.machines}
+          options={['unlimited', 'small'] as const}
+          textOf={(machines) => newCluster.machines[machines]}
+          onChange={(machines) => onChange({ machines })}
+        />
+      </div>
+      <Field label={newCluster.fields.timing}>
+        <select
+          value={isSmall ? 'kafka' : settings.timing}
+          disabled={isSmall}
+          onChange={(event) => onChange({ timing: event.currentTarget.value === 'kafka' ? 'kafka' : 'classroom' })}
+        >
+          <option value="classroom">{timing.classroom}</option>
+          <option value="kafka">{timing.kafka}</option>
+        </select>
+      </Field>
+      {isSmall ? <p className="quorum-size">{newCluster.smallMachinesNote}</p> : null}
+    </>
   );
 }
 

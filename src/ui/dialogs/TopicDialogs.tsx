@@ -1,13 +1,15 @@
 import { useState } from 'react';
 import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
 import { focusPartition } from '../../app/store/selectors.ts';
-import { usePlayground, useStrings } from '../context/playground-context.tsx';
+import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Field, Modal } from '../components/Modal.tsx';
+import { growTopic } from '../menus/topic-commands.ts';
 import { Progress } from '../commands/Progress.tsx';
 import { useCommand } from '../commands/use-command.ts';
 
 /** Adds partitions to the focused topic. Kafka validates the count. */
 export function AddPartitionsDialog() {
+  const { store } = usePage().playground;
   const strings = useStrings();
   const topic = usePlayground((state) => focusPartition(state)?.topic ?? '');
   const count = usePlayground((state) => state.view.topics.find((row) => row.topic === topic)?.partitionCount ?? 0);
@@ -19,7 +21,7 @@ export function AddPartitionsDialog() {
       title={strings.operator.addPartitionsOf(topic)}
       submit={strings.operator.grow}
       disabled={progress.step === 'waiting' || topic === '' || total === ''}
-      onSubmit={() => give({ type: 'createPartitions', topic, totalCount: Number(total) })}
+      onSubmit={() => give(growTopic(store.getState().view, topic, { count, totalCount: Number(total) }))}
     >
       <Field label={strings.operator.partitionsTotal} hint={strings.operator.partitionsNote}>
         <input autoFocus type="number" value={total} onChange={(event) => setTotal(event.currentTarget.value)} />

@@ -16,7 +16,11 @@ export const newClusterEn = {
     acks: 'Producer acks',
     consumers: 'Consumers in the group',
     timing: 'Timing',
+    machines: 'Machines',
   },
+  machines: { unlimited: 'Unlimited', small: 'Small' },
+  smallMachinesNote:
+    'Small machines run in real time, with gauges and charts. Raise the load to find their bottleneck.',
   decrease: (field: string) => `Decrease: ${field}`,
   increase: (field: string) => `Increase: ${field}`,
   writes: {

@@ -16,7 +16,10 @@ export const newClusterKo: typeof newClusterEn = {
     acks: '프로듀서 acks',
     consumers: '그룹의 컨슈머',
     timing: '시간 설정',
+    machines: '서버 사양',
   },
+  machines: { unlimited: '제한 없음', small: '저사양' },
+  smallMachinesNote: '저사양 서버는 실시간으로 실행되며 게이지와 차트를 보여 줍니다. 부하를 올려 병목을 찾아보세요.',
   decrease: (field) => `줄이기: ${field}`,
   increase: (field) => `늘리기: ${field}`,
   writes: {

@@ -7,6 +7,8 @@ import { controllersEn } from './controllers-en.ts';
 import { controllersReportsEn } from './controllers-reports-en.ts';
 import { clientsEn } from './clients-en.ts';
 import { loadChartsEn } from './charts-under-load-en.ts';
+import { machinesMenuEn } from './machines-menu-en.ts';
+import { quotaEn } from './quota-en.ts';
 import { codeEn } from './code-en.ts';
 import { codecComparisonEn } from './codec-comparison-en.ts';
 import { configsEn } from './configs-en.ts';
@@ -54,6 +56,8 @@ export const panelStringsEn = {
   stageMenu: stageMenuEn,
   inspector: overviewEn,
   loadCharts: loadChartsEn,
+  machinesMenu: machinesMenuEn,
+  quota: quotaEn,
   code: codeEn,
   codecComparison: codecComparisonEn,
   configs: configsEn,

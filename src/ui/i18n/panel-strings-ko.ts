@@ -7,6 +7,8 @@ import { controllersKo } from './controllers-ko.ts';
 import { controllersReportsKo } from './controllers-reports-ko.ts';
 import { clientsKo } from './clients-ko.ts';
 import { loadChartsKo } from './charts-under-load-ko.ts';
+import { machinesMenuKo } from './machines-menu-ko.ts';
+import { quotaKo } from './quota-ko.ts';
 import { codeKo } from './code-ko.ts';
 import { codecComparisonKo } from './codec-comparison-ko.ts';
 import { configsKo } from './configs-ko.ts';
@@ -54,6 +56,8 @@ export const panelStringsKo: PanelStrings = {
   stageMenu: stageMenuKo,
   inspector: overviewKo,
   loadCharts: loadChartsKo,
+  machinesMenu: machinesMenuKo,
+  quota: quotaKo,
   code: codeKo,
   codecComparison: codecComparisonKo,
   configs: configsKo,

@@ -58,6 +58,8 @@ export const stageMenuEn = {
   members: 'Its consumers',
   deleteGroup: 'Delete the group',
   deleteGroupHint: 'stop its consumers first',
+  underLoad: 'Put it under load',
+  underLoadHint: 'a new run on small machines',
   sendSamples: 'Send sample records',
   notSimulated: 'not simulated',
 };

@@ -57,6 +57,8 @@ export const stageMenuKo: Widened<typeof stageMenuEn> = {
   members: '그룹의 컨슈머',
   deleteGroup: '그룹 삭제',
   deleteGroupHint: '컨슈머를 먼저 종료해야 함',
+  underLoad: '부하 걸기',
+  underLoadHint: '저사양 서버에서 새로 실행',
   sendSamples: '예제 레코드 보내기',
   notSimulated: '시뮬레이션하지 않음',
 };

@@ -4,6 +4,7 @@ import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
 import { rackForNewBroker } from '../../projection/topics/rack-spread.ts';
 import type { View } from '../../projection/view.ts';
 import { QUICK_METADATA } from '../../scenario/format/building-blocks.ts';
+import { LIGHT_LOAD, smallProducer } from '../../scenario/format/small-machines.ts';
 import { nextName } from '../components/next-name.ts';
 import { freeName } from './topic-commands.ts';
 import { SAMPLE_TOPICS, sampleRecords } from './sample-records.ts';
@@ -74,9 +75,11 @@ export function topicInNeedOf(view: View, kind: 'producer' | 'group'): string | 
   return topics.toSorted((a, b) => countOf(a) - countOf(b))[0];
 }
 
-/** Returns the command that adds a producer like that of the default cluster. */
+/** Returns the command that adds a producer like that of the default cluster, or one that suits small machines. */
 export function newProducer(view: View, topic: string): Command {
   const name = freeName(view, 'producer-');
+  if (view.run.hardware !== undefined)
+    return { type: 'addProducer', name, config: { ...smallProducer(LIGHT_LOAD), topic } };
   return {
     type: 'addProducer',
     name,

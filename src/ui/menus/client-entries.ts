@@ -4,8 +4,12 @@ import { setUiState, type PlaygroundStore } from '../../app/store/playground-sto
 import { select } from '../../app/store/selection.ts';
 import { clientConfigValue } from '../../projection/configs/config-rows.ts';
 import type { ConsumerView, ProducerView } from '../../projection/machines-view.ts';
+import { underLoad } from '../../scenario/built-in/under-load.ts';
+import { runFromStart } from '../../scenario/links/run-from-start.ts';
+import type { Selected } from '../../scenario/links/view-state.ts';
 import { focusControl } from '../interactions/focus-control.ts';
 import { ACKS_VALUES, setAcks, setIdempotence } from '../messages/producer-commands.ts';
+import { canReplaceRun } from './mode-switch.ts';
 import { offersComparison, openComparison } from './open-comparison.ts';
 import { sendAddition } from './send-addition.ts';
 import { addMember } from './topic-commands.ts';
@@ -64,6 +68,7 @@ function producerEntries(context: MenuContext, producer: ProducerView): readonly
       },
     },
     ...samplesItem(context, producer),
+    ...underLoadItem(context),
     acksSubmenu(context, producer),
     setting('linger.ms', lingerValues(context, host)),
     setting(
@@ -77,7 +82,31 @@ function producerEntries(context: MenuContext, producer: ProducerView): readonly
         press: () => openComparison(store, host),
       }),
     ),
+    quotaItem(context, { kind: 'machine', host }),
   ];
+}
+
+/** The default cluster has no limits, so the item opens a cluster like it on small machines. */
+function underLoadItem({ playground, strings, view }: MenuContext): readonly MenuItem[] {
+  return only<MenuItem>(view.run.scenario === 'default-cluster' && canReplaceRun(playground), {
+    id: 'underLoad',
+    icon: 'chart',
+    text: strings.stageMenu.underLoad,
+    hint: strings.stageMenu.underLoadHint,
+    needsPage: true,
+    press: () => playground.openRun(runFromStart(underLoad(view.run.mode), { stage: 'cluster' })),
+  });
+}
+
+function quotaItem({ playground, strings }: MenuContext, selected: Selected): MenuItem {
+  return {
+    id: 'quota',
+    icon: 'hourglass',
+    text: strings.quota.open,
+    does: { type: 'alterClientQuotas' },
+    needsPage: true,
+    press: () => setUiState(playground.store, { dialog: 'quota', selected }),
+  };
 }
 
 /** Returns the usual values with the timing profile's and the current one, so that the user can return to either. */
@@ -171,6 +200,7 @@ function consumerEntries(context: MenuContext, consumer: ConsumerView): readonly
       hint: share === undefined ? clients[`${call}Hint`] : '',
       ...issuing(context, [{ type, client: host }]),
     }),
+    quotaItem(context, { kind: 'machine', host }),
   ];
 }
 
@@ -208,6 +238,7 @@ export function groupEntries(context: MenuContext, group: string, at: ViewportPo
       text: stageMenu.members,
       entries: () => members.map(memberItem),
     }),
+    ...only(members.length > 0, quotaItem(context, { kind: 'group', group })),
     SEPARATOR,
     ...only(!isShareGroup, {
       id: 'reset',

@@ -3,18 +3,17 @@ import type { Dictionary } from '../i18n/en.ts';
 import { changePreferences } from '../../app/store/playground-store.ts';
 import { sameChoice } from '../context/timing-choice.ts';
 
+/** Returns whether the run is the user's own, and not that of a lesson, a draft or a served cluster. */
+export function canReplaceRun({ store, session }: Playground): boolean {
+  const { lesson, draftStartUs } = store.getState().uiState;
+  return lesson === null && draftStartUs === null && session.can.manageRun;
+}
+
 /** Returns the action that restarts the scenario in the other mode, or none if it cannot run there. A lesson has its own. */
 export function modeSwitchAction(playground: Playground, { controlPlane }: Dictionary) {
   const { store } = playground;
-  const { view, uiState } = store.getState();
-  const { otherMode: mode } = view.run;
-  if (
-    mode === undefined ||
-    uiState.lesson !== null ||
-    uiState.draftStartUs !== null ||
-    !playground.session.can.manageRun
-  )
-    return [];
+  const { otherMode: mode } = store.getState().view.run;
+  if (mode === undefined || !canReplaceRun(playground)) return [];
   const press = (): void => {
     changePreferences(store, { mode });
     playground.openScenario({ ...sameChoice(store.getState()), mode });

@@ -52,6 +52,7 @@ const DETAILED_DIALOGS: readonly DialogName[] = [
   'electLeader',
   'corruptPage',
   'resetOffsets',
+  'quota',
   'lessons',
   'newCluster',
   'breakIt',

@@ -1,11 +1,14 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { findCommandResult } from '../../app/store/selectors.ts';
+import { LIMITS } from '../../engine/kernel/limits.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { SLOW_MS, type Member, type Reader } from '../../projection/lanes/readers.ts';
 import type { ConsumerView } from '../../projection/machines-view.ts';
+import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
 import type { View } from '../../projection/view.ts';
 import { groupMemberOf, shareConsumerSpec } from '../../scenario/format/building-blocks.ts';
+import { smallConsumer } from '../../scenario/format/small-machines.ts';
 import { nextName } from '../components/next-name.ts';
 import type { ShareGroupView } from '../../projection/share-groups-view.ts';
 
@@ -23,7 +26,35 @@ export function requestedPartitionCount({ view }: Pick<PlaygroundState, 'view'>,
 }
 
 export function addPartition(state: Pick<PlaygroundState, 'view'>, topic: string): Command {
-  return { type: 'createPartitions', topic, totalCount: requestedPartitionCount(state, topic) + 1 };
+  const count = requestedPartitionCount(state, topic);
+  return growTopic(state.view, topic, { count, totalCount: count + 1 });
+}
+
+/**
+ * Returns the command that raises a topic's partition count. A KRaft controller starts at a random broker, which under
+ * load often leaves the busiest one with two leaders. So with hardware the command names the replicas, and continues
+ * the round robin that the topic's first partition starts. Kafka still places the replicas over zones.
+ */
+export function growTopic(
+  view: View,
+  topic: string,
+  { count, totalCount }: { readonly count: number; readonly totalCount: number },
+): Command {
+  const command = { type: 'createPartitions', topic, totalCount } as const;
+  const first = view.partitions.find((row) => row.topic === topic)?.replicas ?? [];
+  const brokerIds = aliveBrokers(view).toSorted((a, b) => a - b);
+  const isPlacedHere =
+    view.run.hardware !== undefined && view.zones.length === 0 && first.length > 0 && first.length <= brokerIds.length;
+  if (!isPlacedHere || totalCount <= count || totalCount > LIMITS.partitions) return command;
+  const start =
+    Math.max(
+      0,
+      brokerIds.findIndex((id) => id === first[0]),
+    ) + count;
+  const newReplicas = Array.from({ length: totalCount - count }, (_, partition) =>
+    first.map((_id, i) => brokerIds[(start + partition + i) % brokerIds.length] ?? 0),
+  );
+  return { ...command, newReplicas };
 }
 
 /** Returns a name for a new client. */
@@ -38,6 +69,8 @@ function configsOf({ configs }: View, host: string | undefined): Readonly<Record
   return configs.clients.find(({ name }) => name === host)?.configs ?? {};
 }
 
+const GROUP_IDS = ['billing', 'shipping', 'analytics', 'audit', 'search', 'reports', 'archive'];
+
 /** Adds a consumer like the group's first, or another instance of its processor. Without a group, it starts one. */
 export function addMember(view: View, topic: string, groupId: string | null): Command {
   const shareGroup = view.shareGroups.find((one) => one.groupId === groupId);
@@ -45,10 +78,13 @@ export function addMember(view: View, topic: string, groupId: string | null): Co
   const first = view.consumers.find(({ group }) => group !== null && group === groupId);
   if (first?.processor !== undefined)
     return { type: 'addProcessor', name: freeName(view, 'processor-'), config: first.processor.spec };
-  const name = freeName(view, 'consumer-');
-  const group =
-    groupId ?? freeGroupId(view, ['billing', 'shipping', 'analytics', 'audit', 'search', 'reports', 'archive']);
-  const spec = first === undefined ? groupMemberOf(topic, group) : specLike(view, first, name);
+  const isSmall = view.run.hardware !== undefined;
+  const group = groupId ?? freeGroupId(view, isSmall ? ['audit', ...GROUP_IDS] : GROUP_IDS);
+  // Under load, a group's first member has its name, which is then the client id of its quota.
+  const isNamedLikeGroup = isSmall && groupId === null && !view.configs.clients.some((one) => one.name === group);
+  const name = isNamedLikeGroup ? group : freeName(view, 'consumer-');
+  const fresh = isSmall ? smallConsumer(group) : groupMemberOf(topic, group);
+  const spec = first === undefined ? fresh : specLike(view, first, name);
   return { type: 'addConsumer', name, config: { ...spec, topic: first?.topic ?? topic, group } };
 }
 

@@ -30,7 +30,6 @@ import { openFixture, pressAKey, typeInto, renderPage } from './palette.test-sup
 const NOT_ON_THE_PAGE: readonly Command['type'][] = [
   'addApplication',
   'addRaftVoter',
-  'alterClientQuotas',
   'alterShareGroupOffsets',
   'deleteShareGroupOffsets',
   'removeRaftVoter',
@@ -57,6 +56,7 @@ const COMMANDS_WITH_INPUT: { readonly [Type in Command['type']]?: readonly [want
     alterPartitionReassignments: [en.operator.reassign, { dialog: 'reassign' }],
     electLeaders: [en.operator.elect, { dialog: 'electLeader' }],
     resetOffsets: ['reset offsets', { dialog: 'resetOffsets' }],
+    alterClientQuotas: ['quota', { dialog: 'quota' }],
     corruptPage: ['corrupt a page', { dialog: 'corruptPage' }],
     fetchRecords: ['fetch an offset', { level: 'disk' }],
     alterConfig: ['change a config orders', { inspector: 'configs', selected: { kind: 'topic', topic: 'orders' } }],
