@@ -12,6 +12,7 @@ import type { LearnerPage } from './learner-page.test-support.tsx';
 import { controllersActions } from './controllers/controllers-actions.ts';
 import { diskActions } from './disk-actions.ts';
 import { gridActions } from './grid-actions.ts';
+import { loadActions } from './load-actions.ts';
 import { menuActions } from './menu-actions.ts';
 import { producerActions } from './producer-actions.ts';
 import type { Screen } from './screen.ts';
@@ -137,6 +138,7 @@ export function offeredActions(page: LearnerPage, screen: Screen): readonly Acti
     ...diskActions(page),
     ...producerActions(page),
     ...controllersActions(page),
+    ...loadActions(playground),
     { id: 'rewind', perform: (prng) => session.advance(-prng.below(15_000)) },
   ];
 }

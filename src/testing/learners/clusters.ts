@@ -1,6 +1,7 @@
 import type { ClusterMode, ClusterSpec, Scenario } from '../../engine/world/scenario.ts';
 import { EvaluatedRun } from '../../runtime/expressions/evaluated-run.ts';
 import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
+import { underLoad } from '../../scenario/built-in/under-load.ts';
 import { SPREAD } from '../fixtures/spread-cluster.ts';
 import { groupMemberOf, ordersTopic } from '../../scenario/format/building-blocks.ts';
 
@@ -94,13 +95,16 @@ function inZones(racks: readonly string[]): Partial<ClusterSpec> {
   };
 }
 
-export type ClusterName = keyof typeof CLUSTERS;
+export type ClusterName = keyof typeof CLUSTERS | 'underLoad';
 
 const booted = new Map<string, EvaluatedRun>();
 
 /** Returns a run at the time at which the page opens it. Each cluster boots once, and learners fork it. */
 export function bootedRun(name: ClusterName, mode: ClusterMode): EvaluatedRun {
-  const scenario: Scenario = { ...defaultCluster, cluster: { ...defaultCluster.cluster, ...CLUSTERS[name], mode } };
+  const scenario: Scenario =
+    name === 'underLoad'
+      ? underLoad(mode)
+      : { ...defaultCluster, cluster: { ...defaultCluster.cluster, ...CLUSTERS[name], mode } };
   const run = booted.get(name + mode) ?? EvaluatedRun.start(scenario, scenario.seed, (scenario.openMs ?? 0) * 1000);
   booted.set(name + mode, run);
   return run;

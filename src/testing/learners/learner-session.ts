@@ -20,6 +20,7 @@ import { Oracle } from './oracle.ts';
 
 /** This is longer than any request waits in the clusters of the learners. */
 const RECENT_US = 4_000_000;
+const SECOND_US = 1_000_000;
 
 /** Runs a branch in this thread and publishes it to a page, as the history Worker does. */
 export class LearnerSession {
@@ -80,6 +81,18 @@ export class LearnerSession {
   advance(ms: number): void {
     const { line, recorded } = this.shown;
     const untilUs = Math.max(this.openedUs, this.nowUs + ms * 1000);
+    // A run with hardware is measured at every whole second.
+    const nextSecondUs = (): number => (Math.floor(line.world.nowUs / SECOND_US) + 1) * SECOND_US;
+    while (recorded.load !== null && nextSecondUs() <= untilUs) {
+      this.runTo(nextSecondUs());
+      recorded.load.sample(line.world);
+    }
+    this.runTo(untilUs);
+    this.shown.lookAt(untilUs);
+  }
+
+  private runTo(untilUs: number): void {
+    const { line, recorded } = this.shown;
     line.run(untilUs, {
       trace: (record) => {
         recorded.traced(record, line.world);
@@ -92,7 +105,6 @@ export class LearnerSession {
         if (this.story?.line === line) this.story.sent(line.world, packets);
       },
     });
-    this.shown.lookAt(untilUs);
   }
 
   /** Starts a branch if the past is displayed, which drops the later commands. */

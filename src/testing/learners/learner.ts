@@ -16,6 +16,8 @@ import { MENU_FAULT } from './menu-actions.ts';
 import { GRID_ACTION_WEIGHTS } from './grid-actions.ts';
 import { LearnerPage } from './learner-page.test-support.tsx';
 import { LearnerSession } from './learner-session.ts';
+import { LOAD_ACTION_WEIGHTS } from './load-actions.ts';
+import { checkLoad } from './load-properties.ts';
 import { Oracle } from './oracle.ts';
 import { check, checkScreen, checkTranslation, PropertyFailure } from './properties.ts';
 import { readScreen, type Screen } from './screen.ts';
@@ -119,6 +121,7 @@ class Learner {
     checkProducer(this.page.container, this.screen, oracle);
     checkControllers(this.page, this.screen, oracle);
     checkStory(this.page);
+    checkLoad(this.page.playground.store.getState().view.load, oracle);
     this.onLook(this);
   }
 
@@ -227,6 +230,7 @@ function chooseAction(offered: readonly Action[], { showsPartitions, topicCards,
     ...(level === 'disk' ? DISK_ACTION_WEIGHTS : []),
     ...(level === 'producer' ? PRODUCER_ACTION_WEIGHTS : []),
     ...(level === 'controllers' ? CONTROLLERS_ACTION_WEIGHTS : []),
+    ...(offered.some(({ id }) => id.startsWith('load ')) ? LOAD_ACTION_WEIGHTS : []),
     ...(hasShareGroup ? SHARE_ACTION_WEIGHTS : []),
   ].flatMap(([pattern, weight]) => Array.from({ length: weight }, () => pattern));
   for (;;) {

@@ -19,6 +19,7 @@ const { values, positionals } = parseArgs({
     disk: { type: 'boolean' },
     producer: { type: 'boolean' },
     controllers: { type: 'boolean' },
+    load: { type: 'boolean' },
     faults: { type: 'boolean' },
     menus: { type: 'string' },
   },

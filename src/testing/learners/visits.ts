@@ -39,6 +39,7 @@ export const VISIT_KINDS = [
   'disk',
   'producer',
   'controllers',
+  'load',
 ] as const;
 
 export type VisitKind = (typeof VISIT_KINDS)[number];
@@ -55,6 +56,7 @@ export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
   disk: diskVisitOf,
   producer: producerVisitOf,
   controllers: controllersVisitOf,
+  load: loadVisitOf,
 };
 
 /** Learners click at once, during a failover, or after it. */
@@ -195,6 +197,20 @@ function controllersVisitOf(seed: number): Visit {
     stage: 'controllers',
     width: pick(prng, [1366, 1366, 960, 640, 390]),
     steps: [...(oneIn(prng, 3) ? [offer] : []), ...more, ...visit.steps],
+  };
+}
+
+/** Returns a visit to the cluster that "Put it under load" opens. It first moves the slider, and usually stays in Cluster. */
+function loadVisitOf(seed: number): Visit {
+  const prng = createPrng(seed, 'load learner');
+  const step = (): Step => ({ seed: prng.below(1e9), waitMs: prng.below(pick(prng, [...MAX_WAITS_MS, 16_000])) });
+  const steps = [{ ...step(), action: 'load slider producer-1' }, ...Array.from({ length: 3 + prng.below(5) }, step)];
+  return {
+    cluster: 'underLoad',
+    mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
+    stage: pick(prng, ['cluster', 'cluster', 'cluster', 'producer', 'disk']),
+    width: pick(prng, [1366, 1366, 960, 390]),
+    steps: [...steps, { action: 'wait', waitMs: 8000 }, { action: 'read Korean', waitMs: 0 }],
   };
 }
 
