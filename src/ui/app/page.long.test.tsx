@@ -107,9 +107,9 @@ test.each([
       })),
     );
   await tell(6);
-  expect(document.querySelector('.timing-note')?.textContent).toBe(hint);
+  expect(document.querySelector('.slow-note')?.textContent).toBe(hint);
   await tell(null);
-  expect(document.querySelector('.timing-note')?.textContent).not.toBe(hint);
+  expect(document.querySelector('.slow-note')).toBeNull();
 });
 
 function labelled(label: RegExp): HTMLElement {

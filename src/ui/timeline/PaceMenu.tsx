@@ -56,14 +56,11 @@ export function useAwaitedText(): string | null {
   return awaited === null || hasOnlyTaughtTerms(awaited) ? awaited : story.pace.until.nextStep;
 }
 
-/** Says what Auto is doing, that the computer cannot keep up, or else that the network is slower than a real one. */
+/** Says what Auto is doing, or else that the network is slower than a real one. */
 export function PaceNote() {
   const { story, timeline } = useStrings();
   const awaited = useAwaitedText();
   const isStretched = usePlayground(({ view }) => view.run.timing === 'classroom');
-  const askedSpeed = usePlayground(({ status }) => status?.speed ?? 1);
-  const isAuto = usePlayground(isAutoPace);
-  const reachedSpeed = usePlayground(({ status }) => status?.reachedSpeed ?? null);
   const isSlowed = usePlayground((state) => isTimeAdvancing(state) && (currentPaceSegment(state)?.speed ?? 1) < 1);
   if (awaited !== null)
     return (
@@ -72,12 +69,17 @@ export function PaceNote() {
         <span>{awaited}</span>
       </p>
     );
-  if (reachedSpeed !== null)
-    return (
-      <p className="timing-note">
-        {isAuto ? timeline.cannotKeepUp : timeline.slowerHint(String(askedSpeed), String(reachedSpeed))}
-      </p>
-    );
   // A note that came and went with every message would flicker.
   return <p className="timing-note">{isStretched ? timeline.stretched : isSlowed ? story.pace.slowed : ''}</p>;
+}
+
+/** Says that the computer cannot keep up. It floats, because a lesson or a small screen leaves no room for `PaceNote`. */
+export function SlowNote() {
+  const { timeline } = useStrings();
+  const text = usePlayground((state) => {
+    const { speed = 1, reachedSpeed = null } = state.status ?? {};
+    if (reachedSpeed === null) return null;
+    return isAutoPace(state) ? timeline.cannotKeepUp : timeline.slowerHint(String(speed), String(reachedSpeed));
+  });
+  return text === null ? null : <p className="slow-note">{text}</p>;
 }

@@ -5,7 +5,7 @@ import { BranchButtons } from './BranchButtons.tsx';
 import { PastBar } from './PastBar.tsx';
 import { Timeline } from './Timeline.tsx';
 import { Transport } from './Transport.tsx';
-import { PaceMenu, PaceNote } from './PaceMenu.tsx';
+import { PaceMenu, PaceNote, SlowNote } from './PaceMenu.tsx';
 
 /** The row below the stage, with the playback controls, the timeline and the pace. */
 export function TimeBar({ children }: { readonly children?: ReactNode }) {
@@ -18,6 +18,7 @@ export function TimeBar({ children }: { readonly children?: ReactNode }) {
       <PastBar />
       {manageRun ? <PaceNote /> : <HistoryNote />}
       {manageRun ? <PaceMenu /> : null}
+      <SlowNote />
       {children}
     </div>
   );
