@@ -146,6 +146,8 @@ export class RecordedRun {
     this.records.push(record);
     // The oldest retained record may share its time with dropped ones.
     if (this.dropOldestRecords()) this.completeFromUs = (this.records.at(0)?.id.atUs ?? 0) + 1;
+    // Nothing calls `pack` while a link is replayed, and the records hold every value that was written or read.
+    if (this.records.looseCount > Math.max(BLOCK_ITEMS, this.maxRecords * MAX_LOOSE_FRACTION)) this.pack();
     this.metrics.traced(record);
     this.commits.traced(record, world);
     this.recordHistory.traced(record, world);
@@ -283,6 +285,8 @@ function emptyClientsSnapshot(): ClientsSnapshot {
 
 /** This covers more than an hour of the default scenario. Busier runs retain a shorter client history. */
 const MAX_RECORDS = 200_000;
+/** This fraction of the records may stay unpacked, so that a short link opens without the cost of packing. */
+const MAX_LOOSE_FRACTION = 0.25;
 /** Packing a block of this size takes a few milliseconds. */
 const BLOCK_ITEMS = 1000;
 

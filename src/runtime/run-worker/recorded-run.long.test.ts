@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { PackedList } from '../../projection/packed-list.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import { issueCommand } from '../../engine/world/world.ts';
 import { newWorld } from '../../engine/world/new-world.ts';
@@ -129,3 +130,12 @@ test.each([60, 190])(
     expect(thinned).toEqual({ ...whole, hasBeginning: false });
   },
 );
+
+test('a long replay packs its records, although the page never polls', () => {
+  const pack = vi.spyOn(PackedList.prototype, 'pack');
+  const run = recording(new BranchHistory(newWorld(firstLook)), null, 0, 4000);
+  run.runTo(200);
+  expect(pack).toHaveReturnedWith(true);
+  expect(run.recorded.atHead().clients()).toEqual(run.clients);
+  pack.mockRestore();
+});

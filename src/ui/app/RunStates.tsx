@@ -189,6 +189,9 @@ function MemoryBudgetBanner() {
       <button type="button" className="btn" {...guard('clients')} onClick={stopProducers}>
         {states.stopProducers}
       </button>{' '}
+      <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'share' })}>
+        {sharing.title}
+      </button>{' '}
       <button type="button" className="btn" onClick={() => setUiState(playground.store, { dialog: 'save' })}>
         {sharing.saveInstead}
       </button>
