@@ -1,3 +1,4 @@
+import { smallConsumer, smallMachines, smallProducer } from '../src/scenario/format/small-machines.ts';
 import type { Scenario } from '../src/engine/world/scenario.ts';
 
 /**
@@ -58,5 +59,22 @@ export function largeClusterScenario(): Scenario {
         config: { configs: { 'auto.offset.reset': 'earliest' }, topic },
       })),
     },
+  };
+}
+
+/** Returns the heaviest load of a lesson: 240 records per second to 12 partitions on 4 brokers, and two groups. */
+export function heaviestLessonScenario(): Scenario {
+  const cluster = smallMachines({
+    assignment: Array.from({ length: 12 }, (_, partition) => [0, 1, 2].map((i) => ((partition + i) % 4) + 1)),
+    producer: smallProducer(200, { 'compression.type': 'lz4', 'batch.size': '8192', 'buffer.memory': '327680' }),
+  });
+  const consumers = [...cluster.consumers, { name: 'audit', config: smallConsumer('audit') }];
+  return {
+    ...benchScenario('kafka'),
+    cluster: { ...cluster, mode: 'kraft', consumers },
+    // An action starts a story, which a level must replay.
+    commands: [
+      { atMs: 5000, command: { type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 240 } } },
+    ],
   };
 }

@@ -157,7 +157,7 @@ async function takeRound(executablePath: string, url: string, print: (text: stri
   return { first, linked, pastedMs, largeCluster };
 }
 
-function linkOf(run: SharedRun): string {
+export function linkOf(run: SharedRun): string {
   const encoded = encodeLink(run);
   if (!encoded.ok) throw new Error(encoded.reason);
   return encoded.link;

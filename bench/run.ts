@@ -10,13 +10,15 @@ import { measureDrill } from './drill.ts';
 import { churnTopics } from './topic-churn.ts';
 import { measureAgainst } from './against-commit.ts';
 import { measureOnCall } from './on-call.ts';
+import { measureUnderLoad } from './under-load.ts';
 import { measureDownload } from './download.ts';
 
-const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --teaching | --gif | --on-call | --drill | --serve | --serve-soak | --serve-topics | --share | --against=COMMIT | --download=COMMIT]
+const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-screen | --under-load | --teaching | --gif | --on-call | --drill | --serve | --serve-soak | --serve-topics | --share | --against=COMMIT | --download=COMMIT]
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
   --first-screen  only the load time and frames of a first visit, and the frames of the Partitions view
+  --under-load  the page's CPU time, pace, frames and memory in runs with hardware; done only when asked for
   --gif       exporting a ten-second failover as a GIF; done only when asked for
   --teaching  an edit in the Script panel, verifying 100 results, and a code check; done only when asked for
   --on-call  opening each on-call cause, and Wait 1 min; done only when asked for
@@ -42,6 +44,7 @@ async function main(options: readonly string[]): Promise<number> {
         '--log',
         '--soak',
         '--first-screen',
+        '--under-load',
         '--teaching',
         '--gif',
         '--on-call',
@@ -69,6 +72,7 @@ async function main(options: readonly string[]): Promise<number> {
   }
   if (isSelected('--log')) lines.push(...(await measureStorageInBrowser(print)));
   if (options.includes('--first-screen')) lines.push(...(await measureFirstScreen()));
+  if (options.includes('--under-load')) lines.push(...(await measureUnderLoad()));
   if (options.includes('--gif')) lines.push(...(await measureGif()));
   if (options.includes('--teaching')) lines.push(...(await measureTeaching()));
   if (options.includes('--on-call')) lines.push(...(await measureOnCall()));
