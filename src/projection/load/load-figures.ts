@@ -105,6 +105,8 @@ function producerFigures({ load, traffic }: MeasuredInterval, producer: Producer
     recordsPerRequest: recordCount === 0 ? null : recordCount / (traffic.produceCounts.get(host) ?? 1),
     cpuUse: useOf(load, host, 'producerCpu'),
     bufferWaitShare,
+    bufferUse: producer.bufferUse,
+    quota: producer.quota,
     isHeldBack,
     isThrottled,
   };
@@ -118,6 +120,7 @@ function consumerFigures({ load, traffic, seconds }: MeasuredInterval, consumer:
     consumedPerSecond,
     bytesPerSecond: bytesOf(links) / seconds,
     processingUse: useOf(load, host, 'consumerProcessing'),
+    quota: consumer.quota,
     lag,
     lagTrend: !isHeldBack ? 'steady' : isLagGrowing ? 'rising' : lagChange < 0 ? 'falling' : 'steady',
     readsFromDisk: links.some(({ isFromDisk }) => isFromDisk),

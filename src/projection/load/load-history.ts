@@ -1,14 +1,24 @@
 import { required } from '../../engine/kernel/assert.ts';
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { Packet } from '../../engine/machine/contract.ts';
+import { producerInProcess } from '../../engine/machine/process-kinds.ts';
+import { programOf } from '../../engine/machine/runner.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import type { RunReplayer } from '../flow/recording.ts';
-import { actionsSince } from '../issued-commands.ts';
+import { actionsSince, type ActionView } from '../issued-commands.ts';
 import { countBelow } from '../packed-list.ts';
+import { senderConfigsOf } from '../producer/sender-configs.ts';
 import { findBottleneck } from './bottleneck.ts';
 import { machineFigures } from './load-figures.ts';
 import { sampleLoad, type LoadSample } from './load-sample.ts';
-import { CHARTED_SECONDS, MEASURED_SECONDS, type LoadFigures, type LoadPoint, type LoadView } from './load-view.ts';
+import {
+  CHARTED_SECONDS,
+  MEASURED_SECONDS,
+  type LoadFigures,
+  type LoadPoint,
+  type LoadSender,
+  type LoadView,
+} from './load-view.ts';
 import { measureLoad } from './measure-load.ts';
 import {
   copyRequestTimer,
@@ -47,7 +57,7 @@ export class LoadHistory {
   private timer: RequestTimer;
   private traffic = newTraffic();
   private acknowledged: AcknowledgedRequest[] = [];
-  private shown: { readonly second: Second; readonly view: Omit<LoadView, 'changes'> } | null = null;
+  private shown: { readonly second: Second; readonly view: Omit<LoadView, 'changes' | 'senders'> } | null = null;
 
   private constructor(seconds: Second[]) {
     const { timer, sample } = required(seconds.at(-1), 'a first sample');
@@ -112,9 +122,9 @@ export class LoadHistory {
       latencyMs: median === null ? null : latencyMsOf(median),
     };
     // An interval with an action in it mixes two states, and may show a bottleneck that neither has.
-    const isMixed = actionsSince(world, endOf(first)).length > 0;
+    const isMixed = changesSince(world, endOf(first)).length > 0;
     const steady = isMixed
-      ? { ...previous.steady, dissent: [] }
+      ? { ...previous.steady, dissent: [], isStale: true }
       : steadied(previous.steady, findBottleneck(load), load);
     seconds.push({ sample, traffic, acknowledged, timer: this.timer, steady, point });
     if (seconds.length > MAX_SECONDS * 1.25) seconds.splice(0, seconds.length - MAX_SECONDS);
@@ -129,11 +139,37 @@ export class LoadHistory {
     const second = required(this.seconds[end - 1], 'a first sample');
     if (this.shown?.second !== second) {
       const points = this.seconds.slice(Math.max(1, end - CHARTED_SECONDS - 1), end).map(({ point }) => point);
-      const figures = figuresOf(this.seconds.slice(Math.max(0, end - MEASURED_SECONDS - 1), end));
-      this.shown = { second, view: { ...figures, points } };
+      const figuresUntil = (index: number): LoadFigures =>
+        figuresOf(this.seconds.slice(Math.max(0, index - MEASURED_SECONDS - 1), index));
+      const figures = figuresUntil(end);
+      const { isStale, dissent } = second.steady;
+      const steadyFigures = isStale
+        ? null
+        : figures.isSteady
+          ? figures
+          : figuresUntil(Math.max(1, end - dissent.length));
+      this.shown = { second, view: { ...figures, points, steadyFigures } };
     }
-    return { ...this.shown.view, changes: actionsSince(world, endOf(second) - CHARTED_SECONDS * SECOND_US) };
+    const changes = changesSince(world, endOf(second) - CHARTED_SECONDS * SECOND_US);
+    const hasChanged = (changes.at(-1)?.atUs ?? -1) >= endOf(second);
+    const view = { ...this.shown.view, changes, senders: sendersOf(world) };
+    return hasChanged ? { ...view, isSteady: false, steadyFigures: null } : view;
   }
+}
+
+/** One more record is no change of the load. */
+function changesSince(world: World, sinceUs: InstantUs): readonly ActionView[] {
+  return actionsSince(world, sinceUs).filter(({ commands }) => commands[0]?.type !== 'produce');
+}
+
+function sendersOf({ runners }: World): readonly LoadSender[] {
+  return runners.flatMap((runner) => {
+    const program = programOf(runner);
+    const configs = program.kind === 'producer' ? senderConfigsOf(runner) : null;
+    if (program.kind !== 'producer' || configs === null) return [];
+    const { workload } = producerInProcess(runner.state.process.state)?.config ?? program.config;
+    return [{ host: runner.environment.spec.host, configs, valueBytes: workload.valueBytes }];
+  });
 }
 
 /** Returns the figures from the end of the first second to the end of the last. */
@@ -149,7 +185,7 @@ function figuresOf([start, ...measured]: readonly Second[]): LoadFigures {
     atUs: endOf(last),
     ...machineFigures({ load, traffic: totalTraffic(measured.map(({ traffic }) => traffic)), seconds }),
     bottleneck: last.steady.shown,
-    isSteady: last.steady.dissent.length === 0,
+    isSteady: !last.steady.isStale && last.steady.dissent.length === 0,
     acknowledgment: medianAcknowledgment(measured.flatMap(({ acknowledged }) => acknowledged)),
   };
 }

@@ -2,6 +2,7 @@ import type { ConsumerState } from '../../engine/client/consumer/state/consumer-
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
 import { sendTimesAt } from '../../engine/client/producer/send-times.ts';
 import { offeredCount } from '../../engine/client/producer/workload.ts';
+import { limitOf } from '../../engine/broker/quotas/client-throttling.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
 import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
 import { msToUs, type HostName, type InstantUs } from '../../engine/kernel/units.ts';
@@ -12,6 +13,12 @@ import { brokerHost } from '../../engine/metadata/hosts.ts';
 import type { NetworkClientState } from '../../engine/network-client/network-client.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { leadersOf, runningBrokers } from '../leaders.ts';
+
+/** The quota that applies to a client on each broker, which is null if there is none. */
+export interface ClientQuotaView {
+  readonly clientId: string;
+  readonly bytesPerSecond: number | null;
+}
 
 /** The counters of the running brokers, producers and consumers at one time. Two samples give a measurement. */
 export interface LoadSample {
@@ -51,6 +58,7 @@ export interface BrokerSample extends MachineSample<
 interface ClientSample {
   /** The brokers that lead the client's partitions. */
   readonly leaders: readonly HostName[];
+  readonly quota: ClientQuotaView;
 }
 
 export interface ProducerSample
@@ -66,6 +74,8 @@ export interface ProducerSample
   /** Whether a batch waits for a partition that has no running leader. */
   readonly lacksLeader: boolean;
   readonly valueBytes: number;
+  /** The part of `buffer.memory` that is in use. */
+  readonly bufferUse: number;
 }
 
 export interface ConsumerSample extends ClientSample, MachineSample<'consumed' | 'throttledUs'> {
@@ -154,6 +164,8 @@ function sampleProducer(
     overdueUs: world.nowUs - createdUs - msToUs(settings.lingerMs),
     lacksLeader: mapEntries(queues).some(([key, batches]) => batches.length > 0 && !leaders.has(key)),
     valueBytes: config.workload.valueBytes,
+    bufferUse: producer.usedBytes / Math.max(1, settings.bufferBytes),
+    quota: quotaOf(world, net, 'produce'),
   };
 }
 
@@ -174,9 +186,16 @@ function sampleConsumer(
   return {
     counters: { consumed, throttledUs: throttledUsOf(world, net, 'fetch') },
     leaders: hostsOf(leaderIds),
+    quota: quotaOf(world, net, 'fetch'),
     lag,
     processingMs: config.processingMs ?? 0,
   };
+}
+
+function quotaOf(world: World, { config }: NetworkClientState, kind: 'produce' | 'fetch'): ClientQuotaView {
+  const clientId = config.configuredClientId ?? config.clientId;
+  const limits = runningBrokers(world).flatMap(({ clientQuotas }) => limitOf(clientQuotas[kind], clientId) ?? []);
+  return { clientId, bytesPerSecond: limits[0] ?? null };
 }
 
 /** Returns the throttle time that has passed. The brokers count it, because a producer with acks=0 never learns of it. */

@@ -1,7 +1,9 @@
 import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { Resource } from '../../engine/world/claim.ts';
 import type { ActionView } from '../issued-commands.ts';
+import type { SenderConfigs } from '../producer/sender-view.ts';
 import type { Bottleneck } from './bottleneck.ts';
+import type { ClientQuotaView } from './load-sample.ts';
 
 /** Figures are measured over this many seconds, and are updated every second. */
 export const MEASURED_SECONDS = 3;
@@ -14,6 +16,16 @@ export interface LoadView extends LoadFigures {
   readonly points: readonly LoadPoint[];
   /** The actions within `CHARTED_SECONDS` of the displayed time, oldest first. */
   readonly changes: readonly ActionView[];
+  /** The latest figures that agreed with the bottleneck. This is null until there are some since the latest change. */
+  readonly steadyFigures: LoadFigures | null;
+  /** What the plain producers are set to at the displayed time. */
+  readonly senders: readonly LoadSender[];
+}
+
+export interface LoadSender {
+  readonly host: HostName;
+  readonly configs: SenderConfigs;
+  readonly valueBytes: number;
 }
 
 /** The figures of the `MEASURED_SECONDS` before `atUs`. */
@@ -91,6 +103,9 @@ export interface ProducerLoadView {
   /** The parts of the time that send() spent compressing, and waiting for buffer memory. */
   readonly cpuUse: number;
   readonly bufferWaitShare: number;
+  /** The part of `buffer.memory` that is in use at the end. */
+  readonly bufferUse: number;
+  readonly quota: ClientQuotaView;
   readonly isHeldBack: boolean;
   readonly isThrottled: boolean;
 }
@@ -104,6 +119,7 @@ export interface ConsumerLoadView {
   readonly lagTrend: 'rising' | 'steady' | 'falling';
   /** Whether a leader had to read its records from the disk. */
   readonly readsFromDisk: boolean;
+  readonly quota: ClientQuotaView;
   readonly isThrottled: boolean;
 }
 

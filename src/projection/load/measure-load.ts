@@ -1,6 +1,13 @@
 import type { HostName } from '../../engine/kernel/units.ts';
 import type { Resource } from '../../engine/world/claim.ts';
-import type { BrokerSample, ConsumerSample, LoadSample, MachineSample, ProducerSample } from './load-sample.ts';
+import type {
+  BrokerSample,
+  ClientQuotaView,
+  ConsumerSample,
+  LoadSample,
+  MachineSample,
+  ProducerSample,
+} from './load-sample.ts';
 
 /** The use of the machines and the progress of the clients between two samples. */
 export interface LoadMeasurement {
@@ -30,6 +37,7 @@ interface ClientLoad {
   /** Whether the client has more to do than it gets done. */
   readonly isHeldBack: boolean;
   readonly isThrottled: boolean;
+  readonly quota: ClientQuotaView;
 }
 
 export interface ProducerLoad extends ClientLoad {
@@ -40,6 +48,7 @@ export interface ProducerLoad extends ClientLoad {
   readonly valueBytesPerSecond: number;
   /** The part of the time for which send() waited for buffer memory. */
   readonly bufferWaitShare: number;
+  readonly bufferUse: number;
   /** Whether nothing was acknowledged, or a batch waits for a partition without a leader. */
   readonly isStalled: boolean;
   readonly isFailing: boolean;
@@ -128,6 +137,8 @@ function producerLoad({ first, last, perUs }: Increase<ProducerSample>): Produce
   return {
     host: last.host,
     leaders: last.leaders,
+    quota: last.quota,
+    bufferUse: last.bufferUse,
     awaitedReplicas: last.awaitedReplicas,
     offeredPerSecond: perUs.offered * US_PER_SECOND,
     acknowledgedPerSecond: perUs.acknowledged * US_PER_SECOND,
@@ -147,6 +158,7 @@ function consumerLoad({ first, last, perUs, durationUs }: Increase<ConsumerSampl
   return {
     host: last.host,
     leaders: last.leaders,
+    quota: last.quota,
     consumedPerSecond,
     lag: last.lag,
     lagChange: last.lag - first.lag,

@@ -6,9 +6,11 @@ export interface SteadyBottleneck {
   readonly shown: Bottleneck | null;
   /** The latest measurements in a row that found something else. */
   readonly dissent: readonly (Bottleneck | null)[];
+  /** Whether no measurement has agreed with `shown` since the latest change. */
+  readonly isStale: boolean;
 }
 
-export const NO_BOTTLENECK: SteadyBottleneck = { shown: null, dissent: [] };
+export const NO_BOTTLENECK: SteadyBottleneck = { shown: null, dissent: [], isStale: true };
 
 const STEADY_COUNT = 3;
 /** After this many different measurements, the latest is shown although it is not steady. */
@@ -16,14 +18,16 @@ const MAX_DISSENT = 8;
 
 /** Returns the state after another measurement. What is shown changes when three in a row have found the same. */
 export function steadied(
-  { shown, dissent }: SteadyBottleneck,
+  { shown, dissent, isStale }: SteadyBottleneck,
   found: Bottleneck | null,
   load: LoadMeasurement,
 ): SteadyBottleneck {
-  if (confirms(found, shown)) return { shown: continued(shown, found, load), dissent: [] };
+  if (confirms(found, shown)) return { shown: continued(shown, found, load), dissent: [], isStale: false };
   const latest = [...dissent, found];
   const isSteady = latest.length >= STEADY_COUNT && latest.slice(-STEADY_COUNT).every((one) => confirms(one, found));
-  return isSteady || latest.length >= MAX_DISSENT ? { shown: found, dissent: [] } : { shown, dissent: latest };
+  return isSteady || latest.length >= MAX_DISSENT
+    ? { shown: found, dissent: [], isStale: false }
+    : { shown, dissent: latest, isStale };
 }
 
 /** The two sides of a card are often equally full, and then take turns at being the fuller one. */

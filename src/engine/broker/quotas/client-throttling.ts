@@ -50,7 +50,7 @@ export function hasClientQuotas(state: BrokerState, kind: QuotaKind): boolean {
 }
 
 /** Returns a client's own quota or the default, or null if it has neither. An empty client id never has a quota. */
-function limitOf({ limits }: ClientQuotaManager, clientId: string): number | null {
+export function limitOf({ limits }: ClientQuotaManager, clientId: string): number | null {
   return clientId === '' ? null : (mapGet(limits, clientId) ?? mapGet(limits, DEFAULT_CLIENT) ?? null);
 }
 

@@ -1,16 +1,15 @@
 import type { Partition } from '../../../engine/broker/partition/partition.ts';
-import { settingsOf } from '../../../engine/client/producer/producer-settings.ts';
-import { configNumber, PRODUCER_DEFAULTS } from '../../../engine/client/shared/client-configs.ts';
 import { parsePartitionName, partitionName } from '../../../engine/kernel/partition-name.ts';
 import { mapGet } from '../../../engine/kernel/persistent-map.ts';
 import type { BrokerId } from '../../../engine/kernel/units.ts';
 import { findProducer, lastSequence } from '../../../engine/log/producer-state.ts';
 import { brokerInProcess, producerInProcess } from '../../../engine/machine/process-kinds.ts';
-import { programOf, type Runner } from '../../../engine/machine/runner.ts';
+import type { Runner } from '../../../engine/machine/runner.ts';
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
 import { incrementSequence } from '../../../engine/protocol/record-batch.ts';
 import { serversOf } from '../../../engine/world/cluster-image.ts';
 import { runnerOf, type World } from '../../../engine/world/world-state.ts';
+import { senderConfigsOf } from '../../producer/sender-configs.ts';
 import type { PartitionKey } from '../../view.ts';
 import type { StoryBuilder } from '../story-builder.ts';
 import { batchesOfProducer } from './accumulator-batches.ts';
@@ -21,7 +20,6 @@ import {
   OPEN_ROWS,
   type FoldedRows,
   type PartitionAtBroker,
-  type SenderConfigs,
   type SenderView,
   type SenderWatch,
 } from '../../producer/sender-view.ts';
@@ -71,7 +69,7 @@ export function projectSender(
   return {
     host,
     isReal: isReal(runner),
-    configs: configsOf(runner),
+    configs: senderConfigsOf(runner),
     inside: source.inside,
     identity: source.identity,
     rows,
@@ -118,29 +116,6 @@ function batchSourceOf(
 function byPartition(a: PartitionKey, b: PartitionKey): number {
   const [first, second] = [parsePartitionName(a), parsePartitionName(b)];
   return first.topic === second.topic ? first.partition - second.partition : first.topic < second.topic ? -1 : 1;
-}
-
-/** A producer that is down has the configs with which it would start. */
-function configsOf(runner: Runner): SenderConfigs | null {
-  const program = programOf(runner);
-  const running = producerInProcess(runner.state.process.state);
-  const config = running?.config ?? (program.kind === 'producer' ? program.config : null);
-  if (config === null) return null;
-  const { lingerMs, compression, bufferBytes, maxInFlight, acks, idempotence, transactionalId } = settingsOf(
-    config.configs,
-  );
-  return {
-    // The settings raise 0 to 1.
-    batchSizeBytes: configNumber(config.configs, PRODUCER_DEFAULTS, 'batch.size'),
-    lingerMs,
-    codec: compression.codec,
-    bufferBytes,
-    maxInFlight,
-    acks,
-    isIdempotent: idempotence,
-    isTransactional: transactionalId !== null,
-    recordsPerSecond: program.kind === 'producer' ? config.workload.recordsPerSecond : null,
-  };
 }
 
 function foldedRows({ queuedRecordCountOf }: BatchSource, keys: readonly PartitionKey[]): FoldedRows | null {

@@ -27,6 +27,8 @@ const LOAD: LoadView = {
   links: [],
   bottleneck: null,
   isSteady: true,
+  steadyFigures: null,
+  senders: [],
   acknowledgment: { batchMs: 1260, networkMs: 17, queueMs: 175, appendMs: 10, followersMs: 38 },
   points: Array.from({ length: 60 }, (_, i) => ({
     atUs: instantUs((i + 1) * 1_000_000),

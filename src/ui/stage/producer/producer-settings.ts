@@ -22,7 +22,7 @@ const numbers = (valueOf: (configs: SenderConfigs) => number | null, ...presets:
 /** `rate` belongs to the application. The others are the producer's configs. */
 export const SETTINGS = {
   rate: numbers(({ recordsPerSecond }) => recordsPerSecond, 0, 1, 4, 20, 300),
-  'batch.size': numbers(({ batchSizeBytes }) => batchSizeBytes, 256, 512, 2048, 16_384),
+  'batch.size': numbers(({ batchSizeBytes }) => batchSizeBytes, 0, 256, 512, 2048, 16_384),
   'linger.ms': numbers(({ lingerMs }) => lingerMs, 0, 5, 500, 2000, 5000),
   'compression.type': { valueOf: ({ codec }) => codec, presets: COMPARED_CODECS, isNumber: false },
   'buffer.memory': numbers(({ bufferBytes }) => bufferBytes, 4096, 65_536, 33_554_432),
