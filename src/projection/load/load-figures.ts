@@ -39,7 +39,7 @@ export function machineFigures(
   };
 }
 
-function brokerFigures({ load, traffic }: MeasuredInterval, { host, shares, threadCount }: BrokerLoad): BrokerLoadView {
+function brokerFigures({ load, traffic }: MeasuredInterval, { host, brokerId, shares, threadCount }: BrokerLoad): BrokerLoadView {
   const links = [...traffic.links.values()];
   const incoming = links.filter((link) => (link.kind === 'producers' ? link.host : link.peer) === host);
   const outgoing = links.filter((link) => link.kind !== 'producers' && link.host === host);
@@ -55,6 +55,7 @@ function brokerFigures({ load, traffic }: MeasuredInterval, { host, shares, thre
   const { produces, followerFetches, consumerFetches, requests } = shares;
   return {
     host,
+    brokerId,
     threadCount,
     gauges: {
       networkIn: divided(useOf(load, host, 'networkIn'), cardParts(incoming, traffic.receivedBytes.get(host))),
@@ -122,6 +123,7 @@ function consumerFigures({ load, traffic, seconds }: MeasuredInterval, consumer:
     processingUse: useOf(load, host, 'consumerProcessing'),
     quota: consumer.quota,
     lag,
+    isHeldBack,
     lagTrend: !isHeldBack ? 'steady' : isLagGrowing ? 'rising' : lagChange < 0 ? 'falling' : 'steady',
     readsFromDisk: links.some(({ isFromDisk }) => isFromDisk),
     isThrottled,

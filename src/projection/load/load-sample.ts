@@ -5,7 +5,7 @@ import { offeredCount } from '../../engine/client/producer/workload.ts';
 import { limitOf } from '../../engine/broker/quotas/client-throttling.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
 import { mapEntries, mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
-import { msToUs, type HostName, type InstantUs } from '../../engine/kernel/units.ts';
+import { msToUs, type BrokerId, type HostName, type InstantUs } from '../../engine/kernel/units.ts';
 import type { MachineState } from '../../engine/machine/contract.ts';
 import { cardBusyUs, threadsBusyUs } from '../../engine/machine/load-state.ts';
 import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
@@ -52,6 +52,7 @@ export interface BrokerSample extends MachineSample<
   | 'consumerFetches'
   | 'requests'
 > {
+  readonly brokerId: BrokerId;
   readonly threadCount: number;
 }
 
@@ -93,9 +94,9 @@ export function sampleLoad(world: World): LoadSample {
   for (const { environment, state } of world.runners) {
     const { state: process, incarnation } = state.process;
     const machine = { host: environment.spec.host, incarnation };
-    const threadCount = brokerInProcess(process)?.config.numIoThreads;
-    if (threadCount !== undefined)
-      brokers.push({ ...machine, threadCount, counters: brokerCounters(state, world.nowUs) });
+    const broker = brokerInProcess(process);
+    if (broker !== null)
+      brokers.push({ ...machine, brokerId: broker.identity.brokerId, threadCount: broker.config.numIoThreads, counters: brokerCounters(state, world.nowUs) });
     else if (process?.kind === 'producer')
       producers.push({ ...machine, ...sampleProducer(world, leaders, process.state) });
     else if (process?.kind === 'consumer')

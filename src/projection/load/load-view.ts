@@ -1,5 +1,4 @@
 import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
-import type { Resource } from '../../engine/world/claim.ts';
 import type { ActionView } from '../issued-commands.ts';
 import type { SenderConfigs } from '../producer/sender-view.ts';
 import type { Bottleneck } from './bottleneck.ts';
@@ -53,10 +52,12 @@ export interface LoadPoint {
   readonly latencyMs: number | null;
 }
 
-export type BrokerResource = Extract<Resource, 'networkIn' | 'networkOut' | 'disk' | 'requestThreads'>;
+export const BROKER_RESOURCES = ['networkIn', 'networkOut', 'disk', 'requestThreads'] as const;
+export type BrokerResource = (typeof BROKER_RESOURCES)[number];
 
 export interface BrokerLoadView {
   readonly host: HostName;
+  readonly brokerId: BrokerId;
   readonly gauges: Readonly<Record<BrokerResource, GaugeView>>;
   readonly threadCount: number;
   /** The requests that it completed in each second. */
@@ -116,6 +117,8 @@ export interface ConsumerLoadView {
   readonly bytesPerSecond: number;
   readonly processingUse: number;
   readonly lag: number;
+  /** Whether its lag is more than it reads in a second. */
+  readonly isHeldBack: boolean;
   readonly lagTrend: 'rising' | 'steady' | 'falling';
   /** Whether a leader had to read its records from the disk. */
   readonly readsFromDisk: boolean;

@@ -1,4 +1,4 @@
-import type { HostName } from '../../engine/kernel/units.ts';
+import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
 import type { Resource } from '../../engine/world/claim.ts';
 import type {
   BrokerSample,
@@ -26,6 +26,7 @@ export interface Gauge {
 
 export interface BrokerLoad {
   readonly host: HostName;
+  readonly brokerId: BrokerId;
   readonly threadCount: number;
   /** Each counter's increase in a microsecond. For a time, that is its share. */
   readonly shares: BrokerSample['counters'];
@@ -95,7 +96,7 @@ export function measureLoad(before: LoadSample, after: LoadSample): LoadMeasurem
         gauge('consumerProcessing', last, (perUs.consumed * US_PER_SECOND * last.processingMs) / MS_PER_SECOND),
       ),
     ],
-    brokers: brokers.map(({ last, perUs }) => ({ host: last.host, threadCount: last.threadCount, shares: perUs })),
+    brokers: brokers.map(({ last, perUs }) => ({ host: last.host, brokerId: last.brokerId, threadCount: last.threadCount, shares: perUs })),
     producers: producers.map((increase) => producerLoad(increase)),
     consumers: consumers.map((increase) => consumerLoad(increase)),
   };

@@ -1,0 +1,161 @@
+import type { Hardware } from '../../engine/kernel/hardware.ts';
+import type { HostName } from '../../engine/kernel/units.ts';
+import type { Bottleneck } from './bottleneck.ts';
+import {
+  BROKER_RESOURCES,
+  type BrokerLoadView,
+  type BrokerResource,
+  type GaugePart,
+  type GaugeView,
+  type LoadFigures,
+} from './load-view.ts';
+
+/** The figures that show why a resource is full, or what a client waits for. With several brokers, they are means. */
+export type Arithmetic =
+  /** A leader sends each record to the same number of followers and readers. */
+  | (CardUse & {
+      readonly kind: 'copies';
+      readonly followerCount: number;
+      readonly readerCount: number;
+      readonly eachBytesPerSecond: number;
+    })
+  | (CardUse & { readonly kind: 'card'; readonly side: 'networkIn' | 'networkOut'; readonly parts: readonly GaugePart[] })
+  | {
+      readonly kind: 'requests';
+      readonly use: number;
+      readonly threadCount: number;
+      readonly requestsPerSecond: number;
+      readonly requestMs: number;
+      /** This is set if each record has a Produce of its own. */
+      readonly fetchesPerRecord: number | null;
+    }
+  | { readonly kind: 'disk'; readonly writing: number; readonly reading: number; readonly readers: readonly HostName[] }
+  | {
+      readonly kind: 'producerCpu' | 'consumerProcessing';
+      readonly use: number;
+      readonly recordsPerSecond: number;
+      readonly recordMs: number;
+    }
+  | { readonly kind: 'quota'; readonly bytesPerSecond: number | null }
+  | {
+      readonly kind: 'followerRoundTrip' | 'clientRoundTrip' | 'requestHandling' | 'diskWait';
+      /** How long each Produce waits for it, if that is known. */
+      readonly waitMs: number | null;
+    }
+  | { readonly kind: 'stalled' };
+
+interface CardUse {
+  readonly use: number;
+  readonly capacityBytesPerSecond: number;
+}
+
+/** A gauge of one broker. */
+export interface GaugeId {
+  readonly host: HostName;
+  readonly resource: BrokerResource;
+}
+
+/** Returns the figures that explain a bottleneck, from the interval in which it was measured. */
+export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardware: Hardware): Arithmetic {
+  const { limit, hosts, client } = bottleneck;
+  const brokers = figures.brokers.filter(({ host }) => hosts.includes(host));
+  const producer = figures.producers.find(({ host }) => host === client);
+  const consumer = figures.consumers.find(({ host }) => host === client);
+  switch (limit) {
+    case 'networkIn':
+    case 'networkOut': {
+      const { use, parts } = meanGauge(brokers, limit);
+      const card = { use, capacityBytesPerSecond: hardware.networkBytesPerSecond ?? 0 };
+      const copies = limit === 'networkOut' ? copiesOf(figures, hosts, parts) : null;
+      if (copies === null) return { kind: 'card', side: limit, parts, ...card };
+      const eachBytesPerSecond = copies.eachUse * card.capacityBytesPerSecond;
+      return { kind: 'copies', followerCount: copies.followerCount, readerCount: copies.readerCount, eachBytesPerSecond, ...card };
+    }
+    case 'requestThreads':
+      return requestsOf(brokers, producer?.recordsPerRequest ?? null);
+    case 'disk': {
+      const { parts } = meanGauge(brokers, 'disk');
+      const readers = figures.consumers.filter(({ readsFromDisk }) => readsFromDisk).map(({ host }) => host);
+      return { kind: 'disk', writing: useOfPart(parts, 'writing'), reading: useOfPart(parts, 'reading'), readers };
+    }
+    case 'producerCpu':
+      return perRecord(limit, producer?.cpuUse, producer?.acknowledgedPerSecond);
+    case 'consumerProcessing':
+      return perRecord(limit, consumer?.processingUse, consumer?.consumedPerSecond);
+    case 'quota':
+      return { kind: limit, bytesPerSecond: (producer ?? consumer)?.quota.bytesPerSecond ?? null };
+    case 'stalled':
+      return { kind: limit };
+    default: {
+      const part = ({ followerRoundTrip: 'followersMs', clientRoundTrip: 'networkMs', requestHandling: 'appendMs', diskWait: 'appendMs' } as const)[limit];
+      const isOwn = producer !== undefined && figures.producers.length === 1;
+      return { kind: limit, waitMs: isOwn ? (figures.acknowledgment?.[part] ?? null) : null };
+    }
+  }
+}
+
+/** Returns the fullest gauge of some brokers. */
+export function busiestGauge(brokers: readonly BrokerLoadView[]): (GaugeId & { readonly use: number }) | null {
+  const all = brokers.flatMap(({ host, gauges }) =>
+    BROKER_RESOURCES.map((resource) => ({ host, resource, use: gauges[resource].use })),
+  );
+  return all.toSorted((a, b) => b.use - a.use)[0] ?? null;
+}
+
+export function useOfPart(parts: readonly GaugePart[], kind: GaugePart['kind']): number {
+  return parts.find((part) => part.kind === kind)?.use ?? 0;
+}
+
+function meanGauge(brokers: readonly BrokerLoadView[], resource: BrokerResource): GaugeView {
+  const all = brokers.flatMap(({ gauges }) => gauges[resource].parts);
+  const parts = [...Map.groupBy(all, ({ kind }) => kind)].map(([kind, same]) => ({
+    kind,
+    use: sum(same.map(({ use }) => use)) / brokers.length,
+    peers: [...new Set(same.flatMap(({ peers }) => peers))],
+  }));
+  return { use: sum(parts.map(({ use }) => use)), parts };
+}
+
+/** A follower and a reader get the same bytes, but within three seconds one may be a batch ahead. */
+const MAX_IMBALANCE = 1.8;
+
+/** Counts the copies that leaders send of each record, or returns null unless they all get about the same. */
+function copiesOf({ links, brokers, consumers }: LoadFigures, hosts: readonly HostName[], parts: readonly GaugePart[]) {
+  const ids = brokers.filter(({ host }) => hosts.includes(host)).map(({ brokerId }) => brokerId);
+  const countOf = (kind: GaugePart['kind']): number => {
+    const own = links.filter((link) => link.kind === kind && ids.includes(link.brokerId));
+    return Math.max(0, ...[...Map.groupBy(own, ({ key, brokerId }) => `${key} ${brokerId}`).values()].map(({ length }) => length));
+  };
+  const [followerCount, readerCount] = [countOf('followers'), countOf('consumers')];
+  const [followers, readers] = [useOfPart(parts, 'followers'), useOfPart(parts, 'consumers')];
+  const ratio = followerCount === 0 || readerCount === 0 ? 1 : followers / followerCount / (readers / readerCount);
+  const isReplaying = consumers.some(({ isHeldBack, bytesPerSecond }) => isHeldBack && bytesPerSecond > 0);
+  const isEven = !isReplaying && useOfPart(parts, 'move') === 0 && ratio < MAX_IMBALANCE && ratio > 1 / MAX_IMBALANCE;
+  const count = followerCount + readerCount;
+  return isEven && count > 1 ? { followerCount, readerCount, eachUse: (followers + readers) / count } : null;
+}
+
+function requestsOf(brokers: readonly BrokerLoadView[], recordsPerRequest: number | null): Arithmetic {
+  const mean = (valueOf: (broker: BrokerLoadView) => number): number => sum(brokers.map(valueOf)) / Math.max(1, brokers.length);
+  const use = mean(({ gauges }) => gauges.requestThreads.use);
+  const threadCount = Math.round(mean((broker) => broker.threadCount));
+  const requestsPerSecond = mean((broker) => sum(Object.values(broker.requestsPerSecond)));
+  const produces = mean((broker) => broker.requestsPerSecond.produce);
+  const fetches = mean(({ requestsPerSecond: { followerFetch, consumerFetch } }) => followerFetch + consumerFetch);
+  return {
+    kind: 'requests',
+    use,
+    threadCount,
+    requestsPerSecond,
+    requestMs: requestsPerSecond === 0 ? 0 : (use * threadCount * 1000) / requestsPerSecond,
+    fetchesPerRecord: recordsPerRequest === 1 && produces > 0 ? Math.round(fetches / produces) : null,
+  };
+}
+
+function perRecord(kind: 'producerCpu' | 'consumerProcessing', use = 0, recordsPerSecond = 0): Arithmetic {
+  return { kind, use, recordsPerSecond, recordMs: recordsPerSecond === 0 ? 0 : (use * 1000) / recordsPerSecond };
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,134 @@
+import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
+import type { Command } from '../../engine/world/command.ts';
+import { isServing } from '../leading-replica.ts';
+import type { PartitionView, View } from '../view.ts';
+import type { Bottleneck } from './bottleneck.ts';
+import type { LoadFigures, LoadSender, LoadView } from './load-view.ts';
+
+/** A change that is worth trying against a bottleneck. */
+export type Remedy = { readonly commands: readonly Command[] } & (
+  | { readonly kind: 'batch' | 'partitions' | 'threads'; readonly count: number }
+  | { readonly kind: 'lz4' }
+  | { readonly kind: 'quota' | 'removeQuota'; readonly clientId: string }
+  | { readonly kind: 'restart'; readonly brokerId: BrokerId }
+  /** The page chooses the new machine's name and settings. */
+  | { readonly kind: 'addBroker' | 'addConsumer' }
+);
+
+const FULL_BATCH_BYTES = 16_384;
+/** A replaying consumer is offered this part of a card. */
+const QUOTA_SHARE = 0.02;
+const MAX_PARTITIONS = 24;
+const MAX_REMEDIES = 3;
+
+/** Returns the changes that address a bottleneck and have not been made, the most promising first. */
+export function remediesOf(view: View, load: LoadView, figures: LoadFigures, bottleneck: Bottleneck): readonly Remedy[] {
+  const { limit, client } = bottleneck;
+  const topic = [...view.producers, ...view.consumers].find(({ host }) => host === client)?.topic;
+  const writers = view.producers.filter((producer) => producer.topic === topic).map(({ host }) => host);
+  const senders = load.senders.filter(({ host }) => writers.includes(host));
+  const partitions = view.partitions.filter((partition) => partition.topic === topic);
+  const batch = reconfigure(senders, ({ batchSizeBytes, bufferBytes }) => batchSizeBytes < FULL_BATCH_BYTES / 2 && bufferBytes >= 2 * FULL_BATCH_BYTES, {
+    'batch.size': String(FULL_BATCH_BYTES),
+  }).map((commands): Remedy => ({ kind: 'batch', count: FULL_BATCH_BYTES, commands }));
+  const lz4 = (from: readonly string[]): readonly Remedy[] =>
+    reconfigure(senders, ({ codec }) => from.includes(codec), { 'compression.type': 'lz4' }).map((commands) => ({ kind: 'lz4', commands }));
+  const spread = [...restart(view), ...morePartitions(view, partitions)];
+  const grow: readonly Remedy[] = spread.length === 0 ? [{ kind: 'addBroker', commands: [] }] : [];
+  const remedies = (): readonly Remedy[] => {
+    switch (limit) {
+      case 'requestThreads':
+        return [...batch, ...spread, ...moreThreads(figures, bottleneck.hosts)];
+      case 'networkIn':
+      case 'networkOut':
+      case 'disk':
+      case 'diskWait':
+        return [...quotas(view, figures, client), ...spread, ...lz4(['none']), ...grow];
+      case 'producerCpu':
+        return lz4(['gzip', 'zstd', 'snappy']);
+      case 'consumerProcessing':
+        return moreConsumers(view, client, partitions);
+      case 'quota':
+        return removeQuota(figures, client);
+      case 'stalled':
+        return restart(view);
+      default:
+        return [...batch, ...spread, ...lz4(['none'])];
+    }
+  };
+  return remedies().slice(0, MAX_REMEDIES);
+}
+
+/** Returns one list of commands that gives some producers new configs, or none if no producer needs them. */
+function reconfigure(
+  senders: readonly LoadSender[],
+  needs: (configs: LoadSender['configs']) => boolean,
+  configs: Readonly<Record<string, string>>,
+): readonly (readonly Command[])[] {
+  const commands = senders.filter((sender) => needs(sender.configs)).map(({ host }): Command => ({ type: 'alterProducer', client: host, configs }));
+  return commands.length === 0 ? [] : [commands];
+}
+
+function restart({ brokers }: View): readonly Remedy[] {
+  return brokers
+    .filter(({ process, replicas }) => ['killed', 'stopped', 'off'].includes(process) && replicas.length > 0)
+    .slice(0, 1)
+    .map(({ host, brokerId }) => ({ kind: 'restart', brokerId, commands: [{ type: 'start', machine: host }] }));
+}
+
+/** Adds a partition for each broker that is the preferred leader of fewer than the others, with that broker first. */
+function morePartitions({ brokers, metadata }: View, partitions: readonly PartitionView[]): readonly Remedy[] {
+  const [first] = partitions;
+  const ids = brokers.filter(({ process, brokerId }) => isServing(process) && metadata.liveBrokers.includes(brokerId)).map(({ brokerId }) => brokerId);
+  const replicaCount = first === undefined ? 0 : first.replicas.length - first.adding.length;
+  if (first === undefined || ids.length < Math.max(replicaCount, brokers.length) || partitions.some(({ adding }) => adding.length > 0)) return [];
+  const countOf = (id: BrokerId): number => partitions.filter(({ replicas }) => replicas[0] === id).length;
+  const most = Math.max(...ids.map(countOf));
+  const leaders = ids.flatMap((id, i) => Array.from({ length: most - countOf(id) }, () => i));
+  const newReplicas = leaders.map((i, n) => [
+    ids[i] ?? 0,
+    // The followers differ from one partition to the next, so that no broker gets them all.
+    ...Array.from({ length: replicaCount - 1 }, (_, k) => ids[(i + 1 + ((k + n) % (ids.length - 1))) % ids.length] ?? 0),
+  ]);
+  const count = partitions.length + newReplicas.length;
+  return newReplicas.length === 0 || count > MAX_PARTITIONS
+    ? []
+    : [{ kind: 'partitions', count, commands: [{ type: 'createPartitions', topic: first.topic, totalCount: count, newReplicas }] }];
+}
+
+/** Kafka lets a running broker at most double its threads. */
+function moreThreads({ brokers }: LoadFigures, hosts: readonly HostName[]): readonly Remedy[] {
+  const counts = brokers.map(({ threadCount }) => threadCount);
+  const count = 2 * Math.min(...counts);
+  const helps = brokers.some(({ host, threadCount }) => hosts.includes(host) && threadCount < count);
+  return helps && count <= 8 ? [{ kind: 'threads', count, commands: [{ type: 'alterConfig', broker: 'default', set: { 'num.io.threads': String(count) } }] }] : [];
+}
+
+/** Limits a consumer that replays old records, for the sake of another client. */
+function quotas({ run }: View, { consumers }: LoadFigures, client: HostName): readonly Remedy[] {
+  const replaying = consumers.find(({ host, isHeldBack, readsFromDisk, quota }) => host !== client && isHeldBack && readsFromDisk && quota.bytesPerSecond === null);
+  const { networkBytesPerSecond, diskBytesPerSecond } = run.hardware ?? {};
+  const capacity = networkBytesPerSecond ?? diskBytesPerSecond;
+  if (replaying === undefined || capacity === undefined) return [];
+  const { clientId } = replaying.quota;
+  const consumerByteRate = Math.round(capacity * QUOTA_SHARE);
+  return [{ kind: 'quota', clientId, commands: [{ type: 'alterClientQuotas', clientId, consumerByteRate }] }];
+}
+
+function removeQuota({ producers, consumers }: LoadFigures, client: HostName): readonly Remedy[] {
+  const producer = producers.find(({ host }) => host === client);
+  const clientId = (producer ?? consumers.find(({ host }) => host === client))?.quota.clientId;
+  const removed = producer === undefined ? { consumerByteRate: null } : { producerByteRate: null };
+  return clientId === undefined ? [] : [{ kind: 'removeQuota', clientId, commands: [{ type: 'alterClientQuotas', clientId, ...removed }] }];
+}
+
+/** A partition is read by one member of a group, so a further member needs a partition of its own. */
+function moreConsumers({ consumers }: View, client: HostName, partitions: readonly PartitionView[]): readonly Remedy[] {
+  const group = consumers.find(({ host }) => host === client)?.group ?? null;
+  const memberCount = consumers.filter((one) => one.group === group && isServing(one.process)).length;
+  const topic = partitions[0]?.topic;
+  if (group === null || topic === undefined) return [];
+  if (memberCount < partitions.length) return [{ kind: 'addConsumer', commands: [] }];
+  const count = 2 * partitions.length;
+  return count > MAX_PARTITIONS ? [] : [{ kind: 'partitions', count, commands: [{ type: 'createPartitions', topic, totalCount: count }] }];
+}
