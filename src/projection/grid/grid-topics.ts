@@ -27,6 +27,7 @@ export function topicSummaryOf(topic: GridTopic, view: View): TopicSummary {
 const summaryOf = memoize(({ keys }: GridTopic, view: View): TopicSummary => {
   const partitions = partitionsByKey(view.partitions);
   const leaderCounts: Record<BrokerId, number> = {};
+  const followerCounts: Record<BrokerId, number> = {};
   const outOfSyncCounts: Record<BrokerId, number> = {};
   const statusCounts = new Map<RowStatus['kind'], number>();
   for (const key of keys) {
@@ -37,13 +38,15 @@ const summaryOf = memoize(({ keys }: GridTopic, view: View): TopicSummary => {
     statusCounts.set(status.kind, (statusCounts.get(status.kind) ?? 0) + 1);
     for (const { brokerId, state } of cells) {
       if (state === 'leader' || state === 'downLeader') leaderCounts[brokerId] = (leaderCounts[brokerId] ?? 0) + 1;
+      else if (isr.includes(brokerId) && state !== 'down')
+        followerCounts[brokerId] = (followerCounts[brokerId] ?? 0) + 1;
       const isExpected = partition.replicas.includes(brokerId) && !partition.adding.includes(brokerId);
       if (isExpected && partition.leader !== null && !isr.includes(brokerId))
         outOfSyncCounts[brokerId] = (outOfSyncCounts[brokerId] ?? 0) + 1;
     }
   }
   const status = WORST_FIRST.find((kind) => statusCounts.has(kind)) ?? 'healthy';
-  return { status, statusCount: statusCounts.get(status) ?? 0, leaderCounts, outOfSyncCounts };
+  return { status, statusCount: statusCounts.get(status) ?? 0, leaderCounts, followerCounts, outOfSyncCounts };
 });
 
 /** Counts the crowns in a broker's column. An elected broker gets its crown when it learns that it is the leader. */

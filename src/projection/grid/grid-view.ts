@@ -75,8 +75,9 @@ export interface TopicSummary {
   /** The most severe status among its partitions, and how many have it. */
   readonly status: RowStatus['kind'];
   readonly statusCount: number;
-  /** Both are indexed by broker id, and omit zeros. */
+  /** These are indexed by broker id, and omit zeros. The followers are those in sync. */
   readonly leaderCounts: Readonly<Record<BrokerId, number>>;
+  readonly followerCounts: Readonly<Record<BrokerId, number>>;
   readonly outOfSyncCounts: Readonly<Record<BrokerId, number>>;
 }
 

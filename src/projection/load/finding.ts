@@ -19,7 +19,11 @@ export type Arithmetic =
       readonly readerCount: number;
       readonly eachBytesPerSecond: number;
     })
-  | (CardUse & { readonly kind: 'card'; readonly side: 'networkIn' | 'networkOut'; readonly parts: readonly GaugePart[] })
+  | (CardUse & {
+      readonly kind: 'card';
+      readonly side: 'networkIn' | 'networkOut';
+      readonly parts: readonly GaugePart[];
+    })
   | {
       readonly kind: 'requests';
       readonly use: number;
@@ -69,7 +73,13 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
       const copies = limit === 'networkOut' ? copiesOf(figures, hosts, parts) : null;
       if (copies === null) return { kind: 'card', side: limit, parts, ...card };
       const eachBytesPerSecond = copies.eachUse * card.capacityBytesPerSecond;
-      return { kind: 'copies', followerCount: copies.followerCount, readerCount: copies.readerCount, eachBytesPerSecond, ...card };
+      return {
+        kind: 'copies',
+        followerCount: copies.followerCount,
+        readerCount: copies.readerCount,
+        eachBytesPerSecond,
+        ...card,
+      };
     }
     case 'requestThreads':
       return requestsOf(brokers, producer?.recordsPerRequest ?? null);
@@ -87,7 +97,14 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
     case 'stalled':
       return { kind: limit };
     default: {
-      const part = ({ followerRoundTrip: 'followersMs', clientRoundTrip: 'networkMs', requestHandling: 'appendMs', diskWait: 'appendMs' } as const)[limit];
+      const part = (
+        {
+          followerRoundTrip: 'followersMs',
+          clientRoundTrip: 'networkMs',
+          requestHandling: 'appendMs',
+          diskWait: 'appendMs',
+        } as const
+      )[limit];
       const isOwn = producer !== undefined && figures.producers.length === 1;
       return { kind: limit, waitMs: isOwn ? (figures.acknowledgment?.[part] ?? null) : null };
     }
@@ -124,7 +141,10 @@ function copiesOf({ links, brokers, consumers }: LoadFigures, hosts: readonly Ho
   const ids = brokers.filter(({ host }) => hosts.includes(host)).map(({ brokerId }) => brokerId);
   const countOf = (kind: GaugePart['kind']): number => {
     const own = links.filter((link) => link.kind === kind && ids.includes(link.brokerId));
-    return Math.max(0, ...[...Map.groupBy(own, ({ key, brokerId }) => `${key} ${brokerId}`).values()].map(({ length }) => length));
+    return Math.max(
+      0,
+      ...[...Map.groupBy(own, ({ key, brokerId }) => `${key} ${brokerId}`).values()].map(({ length }) => length),
+    );
   };
   const [followerCount, readerCount] = [countOf('followers'), countOf('consumers')];
   const [followers, readers] = [useOfPart(parts, 'followers'), useOfPart(parts, 'consumers')];
@@ -136,7 +156,8 @@ function copiesOf({ links, brokers, consumers }: LoadFigures, hosts: readonly Ho
 }
 
 function requestsOf(brokers: readonly BrokerLoadView[], recordsPerRequest: number | null): Arithmetic {
-  const mean = (valueOf: (broker: BrokerLoadView) => number): number => sum(brokers.map(valueOf)) / Math.max(1, brokers.length);
+  const mean = (valueOf: (broker: BrokerLoadView) => number): number =>
+    sum(brokers.map(valueOf)) / Math.max(1, brokers.length);
   const use = mean(({ gauges }) => gauges.requestThreads.use);
   const threadCount = Math.round(mean((broker) => broker.threadCount));
   const requestsPerSecond = mean((broker) => sum(Object.values(broker.requestsPerSecond)));

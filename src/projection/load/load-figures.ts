@@ -39,7 +39,10 @@ export function machineFigures(
   };
 }
 
-function brokerFigures({ load, traffic }: MeasuredInterval, { host, brokerId, shares, threadCount }: BrokerLoad): BrokerLoadView {
+function brokerFigures(
+  { load, traffic }: MeasuredInterval,
+  { host, brokerId, shares, threadCount }: BrokerLoad,
+): BrokerLoadView {
   const links = [...traffic.links.values()];
   const incoming = links.filter((link) => (link.kind === 'producers' ? link.host : link.peer) === host);
   const outgoing = links.filter((link) => link.kind !== 'producers' && link.host === host);

@@ -96,7 +96,12 @@ export function sampleLoad(world: World): LoadSample {
     const machine = { host: environment.spec.host, incarnation };
     const broker = brokerInProcess(process);
     if (broker !== null)
-      brokers.push({ ...machine, brokerId: broker.identity.brokerId, threadCount: broker.config.numIoThreads, counters: brokerCounters(state, world.nowUs) });
+      brokers.push({
+        ...machine,
+        brokerId: broker.identity.brokerId,
+        threadCount: broker.config.numIoThreads,
+        counters: brokerCounters(state, world.nowUs),
+      });
     else if (process?.kind === 'producer')
       producers.push({ ...machine, ...sampleProducer(world, leaders, process.state) });
     else if (process?.kind === 'consumer')

@@ -96,7 +96,12 @@ export function measureLoad(before: LoadSample, after: LoadSample): LoadMeasurem
         gauge('consumerProcessing', last, (perUs.consumed * US_PER_SECOND * last.processingMs) / MS_PER_SECOND),
       ),
     ],
-    brokers: brokers.map(({ last, perUs }) => ({ host: last.host, brokerId: last.brokerId, threadCount: last.threadCount, shares: perUs })),
+    brokers: brokers.map(({ last, perUs }) => ({
+      host: last.host,
+      brokerId: last.brokerId,
+      threadCount: last.threadCount,
+      shares: perUs,
+    })),
     producers: producers.map((increase) => producerLoad(increase)),
     consumers: consumers.map((increase) => consumerLoad(increase)),
   };

@@ -8,7 +8,7 @@ import type { LoadFigures, LoadSender, LoadView } from './load-view.ts';
 /** A change that is worth trying against a bottleneck. */
 export type Remedy = { readonly commands: readonly Command[] } & (
   | { readonly kind: 'batch' | 'partitions' | 'threads'; readonly count: number }
-  | { readonly kind: 'lz4' }
+  | { readonly kind: 'lz4' | 'reassign' | 'elect' }
   | { readonly kind: 'quota' | 'removeQuota'; readonly clientId: string }
   | { readonly kind: 'restart'; readonly brokerId: BrokerId }
   /** The page chooses the new machine's name and settings. */
@@ -22,19 +22,34 @@ const MAX_PARTITIONS = 24;
 const MAX_REMEDIES = 3;
 
 /** Returns the changes that address a bottleneck and have not been made, the most promising first. */
-export function remediesOf(view: View, load: LoadView, figures: LoadFigures, bottleneck: Bottleneck): readonly Remedy[] {
+export function remediesOf(
+  view: View,
+  load: LoadView,
+  figures: LoadFigures,
+  bottleneck: Bottleneck,
+): readonly Remedy[] {
   const { limit, client } = bottleneck;
   const topic = [...view.producers, ...view.consumers].find(({ host }) => host === client)?.topic;
   const writers = view.producers.filter((producer) => producer.topic === topic).map(({ host }) => host);
   const senders = load.senders.filter(({ host }) => writers.includes(host));
   const partitions = view.partitions.filter((partition) => partition.topic === topic);
-  const batch = reconfigure(senders, ({ batchSizeBytes, bufferBytes }) => batchSizeBytes < FULL_BATCH_BYTES / 2 && bufferBytes >= 2 * FULL_BATCH_BYTES, {
-    'batch.size': String(FULL_BATCH_BYTES),
-  }).map((commands): Remedy => ({ kind: 'batch', count: FULL_BATCH_BYTES, commands }));
+  const batch = reconfigure(
+    senders,
+    ({ batchSizeBytes, bufferBytes }) => batchSizeBytes < FULL_BATCH_BYTES / 2 && bufferBytes >= 2 * FULL_BATCH_BYTES,
+    {
+      'batch.size': String(FULL_BATCH_BYTES),
+    },
+  ).map((commands): Remedy => ({ kind: 'batch', count: FULL_BATCH_BYTES, commands }));
   const lz4 = (from: readonly string[]): readonly Remedy[] =>
-    reconfigure(senders, ({ codec }) => from.includes(codec), { 'compression.type': 'lz4' }).map((commands) => ({ kind: 'lz4', commands }));
-  const spread = [...restart(view), ...morePartitions(view, partitions)];
-  const grow: readonly Remedy[] = spread.length === 0 ? [{ kind: 'addBroker', commands: [] }] : [];
+    reconfigure(senders, ({ codec }) => from.includes(codec), { 'compression.type': 'lz4' }).map((commands) => ({
+      kind: 'lz4',
+      commands,
+    }));
+  const spread = [...restart(view), ...evenOut(view, partitions)];
+  const grow: readonly Remedy[] =
+    spread.length === 0 && partitions.every(({ adding }) => adding.length === 0)
+      ? [{ kind: 'addBroker', commands: [] }]
+      : [];
   const remedies = (): readonly Remedy[] => {
     switch (limit) {
       case 'requestThreads':
@@ -65,7 +80,9 @@ function reconfigure(
   needs: (configs: LoadSender['configs']) => boolean,
   configs: Readonly<Record<string, string>>,
 ): readonly (readonly Command[])[] {
-  const commands = senders.filter((sender) => needs(sender.configs)).map(({ host }): Command => ({ type: 'alterProducer', client: host, configs }));
+  const commands = senders
+    .filter((sender) => needs(sender.configs))
+    .map(({ host }): Command => ({ type: 'alterProducer', client: host, configs }));
   return commands.length === 0 ? [] : [commands];
 }
 
@@ -76,24 +93,43 @@ function restart({ brokers }: View): readonly Remedy[] {
     .map(({ host, brokerId }) => ({ kind: 'restart', brokerId, commands: [{ type: 'start', machine: host }] }));
 }
 
-/** Adds a partition for each broker that is the preferred leader of fewer than the others, with that broker first. */
-function morePartitions({ brokers, metadata }: View, partitions: readonly PartitionView[]): readonly Remedy[] {
+/** Gives all brokers the same number of leaders, or else of replicas, by continuing the round robin of the first partition. */
+function evenOut({ brokers, metadata }: View, partitions: readonly PartitionView[]): readonly Remedy[] {
   const [first] = partitions;
-  const ids = brokers.filter(({ process, brokerId }) => isServing(process) && metadata.liveBrokers.includes(brokerId)).map(({ brokerId }) => brokerId);
-  const replicaCount = first === undefined ? 0 : first.replicas.length - first.adding.length;
-  if (first === undefined || ids.length < Math.max(replicaCount, brokers.length) || partitions.some(({ adding }) => adding.length > 0)) return [];
-  const countOf = (id: BrokerId): number => partitions.filter(({ replicas }) => replicas[0] === id).length;
-  const most = Math.max(...ids.map(countOf));
-  const leaders = ids.flatMap((id, i) => Array.from({ length: most - countOf(id) }, () => i));
-  const newReplicas = leaders.map((i, n) => [
-    ids[i] ?? 0,
-    // The followers differ from one partition to the next, so that no broker gets them all.
-    ...Array.from({ length: replicaCount - 1 }, (_, k) => ids[(i + 1 + ((k + n) % (ids.length - 1))) % ids.length] ?? 0),
-  ]);
-  const count = partitions.length + newReplicas.length;
-  return newReplicas.length === 0 || count > MAX_PARTITIONS
-    ? []
-    : [{ kind: 'partitions', count, commands: [{ type: 'createPartitions', topic: first.topic, totalCount: count, newReplicas }] }];
+  const ids = brokers.map(({ brokerId }) => brokerId);
+  const isSettled =
+    brokers.every(({ process, brokerId }) => isServing(process) && metadata.liveBrokers.includes(brokerId)) &&
+    partitions.every(({ adding }) => adding.length === 0);
+  if (first === undefined || !isSettled) return [];
+  const { topic, replicas: firstReplicas } = first;
+  const start = ids.findIndex((id) => id === firstReplicas[0]);
+  const replicasOf = (partition: number): readonly BrokerId[] =>
+    firstReplicas.map((_, i) => ids[(start + partition + i) % ids.length] ?? 0);
+  const count = Math.ceil(partitions.length / ids.length) * ids.length;
+  if (count > MAX_PARTITIONS) return [];
+  if (count > partitions.length) {
+    const newReplicas = Array.from({ length: count - partitions.length }, (_, i) => replicasOf(partitions.length + i));
+    return [
+      { kind: 'partitions', count, commands: [{ type: 'createPartitions', topic, totalCount: count, newReplicas }] },
+    ];
+  }
+  const isUneven = (holds: (partition: PartitionView, id: BrokerId) => boolean): boolean =>
+    new Set(ids.map((id) => partitions.filter((partition) => holds(partition, id)).length)).size > 1;
+  if (isUneven(({ replicas }, id) => replicas.includes(id)) || isUneven(({ replicas }, id) => replicas[0] === id)) {
+    const commands = partitions
+      .filter(({ partition, replicas }) => replicas.join() !== replicasOf(partition).join())
+      .map(({ partition }): Command => ({
+        type: 'alterPartitionReassignments',
+        topic,
+        partition,
+        replicas: replicasOf(partition),
+      }));
+    return [{ kind: 'reassign', commands }];
+  }
+  const commands = partitions
+    .filter(({ leader, replicas, isr }) => leader !== replicas[0] && isr.some((id) => id === replicas[0]))
+    .map(({ partition }): Command => ({ type: 'electLeaders', electionType: 'PREFERRED', topic, partition }));
+  return commands.length === 0 ? [] : [{ kind: 'elect', commands }];
 }
 
 /** Kafka lets a running broker at most double its threads. */
@@ -101,12 +137,23 @@ function moreThreads({ brokers }: LoadFigures, hosts: readonly HostName[]): read
   const counts = brokers.map(({ threadCount }) => threadCount);
   const count = 2 * Math.min(...counts);
   const helps = brokers.some(({ host, threadCount }) => hosts.includes(host) && threadCount < count);
-  return helps && count <= 8 ? [{ kind: 'threads', count, commands: [{ type: 'alterConfig', broker: 'default', set: { 'num.io.threads': String(count) } }] }] : [];
+  return helps && count <= 8
+    ? [
+        {
+          kind: 'threads',
+          count,
+          commands: [{ type: 'alterConfig', broker: 'default', set: { 'num.io.threads': String(count) } }],
+        },
+      ]
+    : [];
 }
 
 /** Limits a consumer that replays old records, for the sake of another client. */
 function quotas({ run }: View, { consumers }: LoadFigures, client: HostName): readonly Remedy[] {
-  const replaying = consumers.find(({ host, isHeldBack, readsFromDisk, quota }) => host !== client && isHeldBack && readsFromDisk && quota.bytesPerSecond === null);
+  const replaying = consumers.find(
+    ({ host, isHeldBack, readsFromDisk, quota }) =>
+      host !== client && isHeldBack && readsFromDisk && quota.bytesPerSecond === null,
+  );
   const { networkBytesPerSecond, diskBytesPerSecond } = run.hardware ?? {};
   const capacity = networkBytesPerSecond ?? diskBytesPerSecond;
   if (replaying === undefined || capacity === undefined) return [];
@@ -119,7 +166,9 @@ function removeQuota({ producers, consumers }: LoadFigures, client: HostName): r
   const producer = producers.find(({ host }) => host === client);
   const clientId = (producer ?? consumers.find(({ host }) => host === client))?.quota.clientId;
   const removed = producer === undefined ? { consumerByteRate: null } : { producerByteRate: null };
-  return clientId === undefined ? [] : [{ kind: 'removeQuota', clientId, commands: [{ type: 'alterClientQuotas', clientId, ...removed }] }];
+  return clientId === undefined
+    ? []
+    : [{ kind: 'removeQuota', clientId, commands: [{ type: 'alterClientQuotas', clientId, ...removed }] }];
 }
 
 /** A partition is read by one member of a group, so a further member needs a partition of its own. */
@@ -130,5 +179,7 @@ function moreConsumers({ consumers }: View, client: HostName, partitions: readon
   if (group === null || topic === undefined) return [];
   if (memberCount < partitions.length) return [{ kind: 'addConsumer', commands: [] }];
   const count = 2 * partitions.length;
-  return count > MAX_PARTITIONS ? [] : [{ kind: 'partitions', count, commands: [{ type: 'createPartitions', topic, totalCount: count }] }];
+  return count > MAX_PARTITIONS
+    ? []
+    : [{ kind: 'partitions', count, commands: [{ type: 'createPartitions', topic, totalCount: count }] }];
 }

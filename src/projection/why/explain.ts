@@ -69,6 +69,8 @@ function explainQuestion(context: ExplanationContext, question: WhyQuestion): Ex
       return explainMachine(context, question.host);
     case 'message':
       return explainMessage(context, question.id);
+    case 'bottleneck':
+      return null;
     case 'controller':
       return explainController(context);
     case 'quorum':

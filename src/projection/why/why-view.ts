@@ -38,6 +38,8 @@ export type WhyQuestion =
   | { readonly kind: 'message'; readonly id: number }
   /** A record that a group repeated or skipped (`View.processing`), or any record of a share group. */
   | ({ readonly kind: 'processing' } & GroupRecord)
+  /** What limits a run under load. The page answers this from `View.load`. */
+  | { readonly kind: 'bottleneck' }
   | { readonly kind: 'controller' }
   | { readonly kind: 'quorum' };
 

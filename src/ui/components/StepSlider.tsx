@@ -17,7 +17,7 @@ interface StepSliderProps {
 export const DEBOUNCE_MS = 350;
 
 /**
- * A slider over discrete steps. It commits after a pause, on release or on blur, so commands keep the order of the
+ * A slider over discrete steps. It commits on release, on blur or after a pause between keys, so commands keep the order of the
  * user's actions. An unchanged value is not committed, and a rejected one is reverted.
  */
 export function StepSlider({ label, value, steps, format = String, hint, isMixed = false, onChange }: StepSliderProps) {
@@ -25,8 +25,10 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
   const [moved, setMoved] = useState<number | null>(null);
   const all = steps.includes(value) ? steps : [...steps, value].toSorted((a, b) => a - b);
   const shown = moved ?? value;
-  const debounce = useRef<{ readonly timer: number; readonly submit: () => void } | null>(null);
+  const debounce = useRef<{ readonly timer: number | undefined; readonly submit: () => void } | null>(null);
+  const isHeld = useRef(false);
   const settle = (): void => {
+    isHeld.current = false;
     const pending = debounce.current;
     debounce.current = null;
     window.clearTimeout(pending?.timer);
@@ -48,7 +50,10 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
   const move = (next: number): void => {
     setMoved(next);
     window.clearTimeout(debounce.current?.timer);
-    debounce.current = { timer: window.setTimeout(settle, DEBOUNCE_MS), submit: () => submit(next) };
+    debounce.current = {
+      timer: isHeld.current ? undefined : window.setTimeout(settle, DEBOUNCE_MS),
+      submit: () => submit(next),
+    };
   };
   // Show the run's new value, unless the user has moved the slider since.
   useEffect(() => {
@@ -68,7 +73,10 @@ export function StepSlider({ label, value, steps, format = String, hint, isMixed
         value={all.includes(shown) ? all.indexOf(shown) : 0}
         aria-valuetext={format(shown)}
         onChange={(event) => move(all[Number(event.currentTarget.value)] ?? value)}
+        onPointerDown={() => (isHeld.current = true)}
         onPointerUp={settle}
+        onPointerCancel={settle}
+        onTouchEnd={settle}
         onBlur={settle}
       />
     </div>

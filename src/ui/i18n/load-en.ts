@@ -28,18 +28,15 @@ export const loadEn = {
   bufferFull: 'Buffer full',
   sendWaits: 'Buffer full: send() waits',
   throttled: 'Throttled',
-  reads: (rate: string) => `Reads ${rate}`,
   fromDisk: 'From disk',
   fromPageCache: 'from the page cache',
   lagTrends: { rising: 'lag rising', falling: 'lag falling' },
-  to: (rate: string, name: string) => `${rate} to ${name}`,
   more: (count: number) => `${count} more`,
   choosePartition: (topic: string) => `Select another partition of ${topic}`,
   allInSync: 'All in sync',
   followerCount: (count: number) => pluralize(count, 'in-sync follower'),
   partition: 'Partition',
   addPartition: (topic: string) => `Add a partition to ${topic}`,
-  smallNote: 'They are small on purpose. Real brokers are hundreds of times faster, and hit the same kinds of limits.',
 
   /** What is the bottleneck, as the headline names it. */
   limits: {
@@ -66,7 +63,8 @@ export const loadEn = {
     requests: (count: string, ms: string, share: string, threadCount: number) =>
       `${count} requests × ${ms} ms take ${share} of each second${threadCount === 1 ? '' : ` on ${threadCount} threads`}.`,
     disk: (writing: string, reading: string) => `it spends ${writing} of its time writing and ${reading} reading.`,
-    perRecord: (count: string, ms: string, share: string) => `${count} records × ${ms} ms take ${share} of each second.`,
+    perRecord: (count: string, ms: string, share: string) =>
+      `${count} records × ${ms} ms take ${share} of each second.`,
     wait: (ms: string) => `each request waits ${ms} ms for it.`,
     nothingFull: 'no gauge is full.',
     quota: (client: string, rate: string | null) =>
@@ -74,8 +72,10 @@ export const loadEn = {
     keepsUp: (rate: string) => `the cluster keeps up with ${rate} records per second.`,
     idle: 'no producer is sending.',
   },
-  stalled: (client: string) => `${client} is stalled: its records do not get through.`,
-  stalledReader: (client: string) => `${client} is stalled: it gets no records.`,
+  bottleneck: 'the bottleneck',
+  isStalled: (client: string) => `${client} is stalled`,
+  stalled: 'its records do not get through.',
+  stalledReader: 'it gets no records.',
   measuring: 'Measuring the load…',
   measuringAgain: 'The bottleneck is named once the figures are steady.',
   causes: {
@@ -84,7 +84,8 @@ export const loadEn = {
         ...(followerCount === 0 ? [] : [pluralize(followerCount, 'follower')]),
         ...(readerCount === 0 ? [] : [pluralize(readerCount, 'consumer')]),
       ])}.`,
-    networkOut: (followers: string, consumers: string) => `It sends ${followers} to followers and ${consumers} to consumers.`,
+    networkOut: (followers: string, consumers: string) =>
+      `It sends ${followers} to followers and ${consumers} to consumers.`,
     networkIn: (producers: string, followers: string) =>
       `It receives ${producers} from producers, and ${followers} as a follower.`,
     unbatched: (fetchCount: number) =>
@@ -96,16 +97,17 @@ export const loadEn = {
     diskWrites: 'Appends wait while too many dirty pages have yet to reach the disk.',
     producerCpu: 'send() compresses each record on the application’s thread.',
     consumerProcessing: 'The application handles one record at a time.',
-    followerRoundTrip: 'With acks=all, the leader takes a connection’s next request only after the followers have the last.',
+    followerRoundTrip:
+      'With acks=all, the leader takes a connection’s next request only after the followers have the last.',
     clientRoundTrip: 'Too few requests are in flight, or each carries too little.',
     requestHandling: 'A broker handles one request of a connection at a time.',
     diskWait: 'A broker takes a connection’s next request only when the last is written.',
     quota: 'The broker delays its requests, and reports no error.',
   },
-  shortfall: (acknowledged: string, offered: string) => `Only ${acknowledged} of ${offered} records per second are acknowledged.`,
+  shortfall: (acknowledged: string, offered: string) =>
+    `Only ${acknowledged} of ${offered} records per second are acknowledged.`,
   backlog: (client: string) => `${client} has a backlog of unsent batches.`,
   behind: (client: string, lag: string) => `${client} is ${lag} records behind.`,
-  othersKeepUp: 'The other clients keep up.',
   busiest: (limit: string, share: string) => `The busiest part is ${limit}, at ${share}.`,
   raiseLoad: 'Raise the load to find the limit.',
   smallOnPurpose: 'These machines are small on purpose.',
@@ -117,7 +119,8 @@ export const loadEn = {
       producers: 'From producers',
       followersIn: 'From leaders, as a follower',
       followersOut: (count: number) => `To ${pluralize(count, 'follower')}`,
-      consumers: (names: readonly string[]) => `To ${names.length > 2 ? `${names.length} consumers` : listWithAnd(names)}`,
+      consumers: (names: readonly string[]) =>
+        `To ${names.length > 2 ? `${names.length} consumers` : listWithAnd(names)}`,
       move: 'Moving replicas',
       other: 'Headers and other messages',
       writing: 'Writing',
@@ -136,7 +139,8 @@ export const loadEn = {
       networkOut: 'Kafka reports this as ReplicationBytesOutPerSec and BytesOutPerSec.',
       disk: 'Kafka has no metric for this. Use iostat, and watch LocalTimeMs of Produce rise.',
       requestThreads: 'Kafka reports the rest of their time as RequestHandlerAvgIdlePercent.',
-      producerCpu: 'In production, the producer’s CPU is full while the brokers are not, and bufferpool-wait-ratio is 0.',
+      producerCpu:
+        'In production, the producer’s CPU is full while the brokers are not, and bufferpool-wait-ratio is 0.',
       consumerProcessing: 'In production, records-lag-max rises while poll-idle-ratio-avg is near 0.',
       followerRoundTrip: 'Kafka reports this as RemoteTimeMs of Produce.',
       clientRoundTrip: 'In production, the client’s request latency is far above the broker’s TotalTimeMs.',
@@ -153,6 +157,8 @@ export const loadEn = {
     partitions: (count: number) => `Use ${count} partitions`,
     threads: (count: number) => `Use ${count} request threads`,
     lz4: 'Compress with lz4',
+    reassign: 'Spread the replicas evenly',
+    elect: 'Elect the preferred leaders',
     quota: (clientId: string) => `Give ${clientId} a quota`,
     removeQuota: (clientId: string) => `Remove ${clientId}’s quota`,
     restart: (brokerId: number) => `Restart broker ${brokerId}`,

@@ -2,7 +2,8 @@ import { koreanText } from '../../projection/narration/particles.ts';
 import type { Widened } from './en.ts';
 import type { loadEn } from './load-en.ts';
 
-const ofBrokers = (ids: readonly number[], areAll: boolean): string => (areAll ? '모든 브로커의' : `브로커 ${ids.join(', ')}의`);
+const ofBrokers = (ids: readonly number[], areAll: boolean): string =>
+  areAll ? '모든 브로커의' : `브로커 ${ids.join(', ')}의`;
 
 export const loadKo: Widened<typeof loadEn> = {
   resources: {
@@ -28,18 +29,15 @@ export const loadKo: Widened<typeof loadEn> = {
   bufferFull: '버퍼 가득 참',
   sendWaits: '버퍼 가득 참: send() 대기',
   throttled: '스로틀링 중',
-  reads: (rate) => `${rate} 읽는 중`,
   fromDisk: '디스크에서 읽음',
   fromPageCache: '페이지 캐시에서 읽음',
   lagTrends: { rising: '랙 증가 중', falling: '랙 감소 중' },
-  to: (rate, name) => `${rate} → ${name}`,
   more: (count) => `${count}개 더`,
   choosePartition: (topic) => `${topic}의 다른 파티션 선택`,
   allInSync: '모두 동기화됨',
   followerCount: (count) => `동기화된 팔로워 ${count}개`,
   partition: '파티션',
   addPartition: (topic) => `${topic}에 파티션 추가`,
-  smallNote: '일부러 저사양 서버를 씁니다. 실제 브로커는 수백 배 빠르지만 같은 종류의 한계에 부딪힙니다.',
 
   limits: {
     networkIn: (ids, areAll) => `${ofBrokers(ids, areAll)} 네트워크 수신`,
@@ -58,7 +56,8 @@ export const loadKo: Widened<typeof loadEn> = {
   bottleneckIs: (limit) => `병목은 ${limit}입니다`,
   noBottleneck: '병목 없음',
   arithmetic: {
-    copies: (count, each, capacity, isFull) => `${count} × ${each}가 ${capacity}를 ${isFull ? '모두' : '거의'} 채웁니다.`,
+    copies: (count, each, capacity, isFull) =>
+      `${count} × ${each}가 ${capacity}를 ${isFull ? '모두' : '거의'} 채웁니다.`,
     card: (used, capacity) => `${capacity} 중 ${used}를 씁니다.`,
     move: (used, capacity) => `복제본 이동이 ${capacity} 중 ${used}를 차지합니다.`,
     requests: (count, ms, share, threadCount) =>
@@ -74,8 +73,10 @@ export const loadKo: Widened<typeof loadEn> = {
     keepsUp: (rate) => `클러스터가 초당 레코드 ${rate}개를 감당합니다.`,
     idle: '전송 중인 프로듀서가 없습니다.',
   },
-  stalled: (client) => `${client}의 레코드가 전달되지 않고 있습니다.`,
-  stalledReader: (client) => koreanText`${client}(이)가 레코드를 받지 못하고 있습니다.`,
+  bottleneck: '병목',
+  isStalled: (client) => `${client} 멈춤`,
+  stalled: '레코드가 전달되지 않고 있습니다.',
+  stalledReader: '레코드를 받지 못하고 있습니다.',
   measuring: '부하를 측정하는 중…',
   measuringAgain: '수치가 안정되면 병목을 표시합니다.',
   causes: {
@@ -86,7 +87,8 @@ export const loadKo: Widened<typeof loadEn> = {
     unbatched: (fetchCount) =>
       `배치가 없으면 레코드마다 Produce 요청 1개${fetchCount === 0 ? '' : `와 Fetch 요청 ${fetchCount}개`}가 필요합니다.`,
     requests: 'Produce와 Fetch 요청은 담긴 양이 적어도 스레드를 차지합니다.',
-    replay: (clients) => koreanText`${clients.join(', ')}(이)가 읽는 과거 레코드는 페이지 캐시에 없어 디스크에서 읽습니다.`,
+    replay: (clients) =>
+      koreanText`${clients.join(', ')}(이)가 읽는 과거 레코드는 페이지 캐시에 없어 디스크에서 읽습니다.`,
     diskReads: '페이지 캐시에 없는 레코드는 디스크에서 읽습니다.',
     diskWrites: '디스크에 기록되지 않은 더티 페이지가 너무 많으면 로그 기록이 기다립니다.',
     producerCpu: 'send()는 애플리케이션 스레드에서 레코드를 압축합니다.',
@@ -100,7 +102,6 @@ export const loadKo: Widened<typeof loadEn> = {
   shortfall: (acknowledged, offered) => `초당 레코드 ${offered}개 중 ${acknowledged}개만 ack를 받습니다.`,
   backlog: (client) => `${client}에 보내지 못한 배치가 쌓여 있습니다.`,
   behind: (client, lag) => `${client}의 랙은 ${lag}입니다.`,
-  othersKeepUp: '다른 클라이언트는 밀리지 않습니다.',
   busiest: (limit, share) => `사용률이 가장 높은 곳은 ${limit}(${share})입니다.`,
   raiseLoad: '부하를 올려 한계를 찾아보세요.',
   smallOnPurpose: '일부러 저사양 서버를 씁니다.',
@@ -131,7 +132,8 @@ export const loadKo: Widened<typeof loadEn> = {
       networkOut: '카프카 메트릭으로는 ReplicationBytesOutPerSec와 BytesOutPerSec입니다.',
       disk: '카프카에는 이 메트릭이 없습니다. iostat을 쓰고, Produce의 LocalTimeMs가 오르는지 보세요.',
       requestThreads: '카프카는 스레드가 쉬는 시간의 비율을 RequestHandlerAvgIdlePercent로 보고합니다.',
-      producerCpu: '운영 환경에서는 브로커에 여유가 있는데 프로듀서의 CPU가 가득 차고, bufferpool-wait-ratio는 0입니다.',
+      producerCpu:
+        '운영 환경에서는 브로커에 여유가 있는데 프로듀서의 CPU가 가득 차고, bufferpool-wait-ratio는 0입니다.',
       consumerProcessing: '운영 환경에서는 records-lag-max가 오르고 poll-idle-ratio-avg는 0에 가깝습니다.',
       followerRoundTrip: '카프카 메트릭으로는 Produce의 RemoteTimeMs입니다.',
       clientRoundTrip: '운영 환경에서는 클라이언트의 요청 지연 시간이 브로커의 TotalTimeMs보다 훨씬 깁니다.',
@@ -148,6 +150,8 @@ export const loadKo: Widened<typeof loadEn> = {
     partitions: (count) => `파티션 ${count}개 사용`,
     threads: (count) => `요청 처리 스레드 ${count}개 사용`,
     lz4: 'lz4로 압축',
+    reassign: '복제본 고르게 재할당',
+    elect: '선호 리더 선출',
     quota: (clientId) => `${clientId}에 할당량(quota) 설정`,
     removeQuota: (clientId) => `${clientId}의 할당량(quota) 제거`,
     restart: (brokerId) => `브로커 ${brokerId} 재시작`,

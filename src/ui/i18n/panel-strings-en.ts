@@ -6,6 +6,7 @@ import { producerReportsEn } from './producer-reports-en.ts';
 import { controllersEn } from './controllers-en.ts';
 import { controllersReportsEn } from './controllers-reports-en.ts';
 import { clientsEn } from './clients-en.ts';
+import { loadEn } from './load-en.ts';
 import { loadChartsEn } from './charts-under-load-en.ts';
 import { machinesMenuEn } from './machines-menu-en.ts';
 import { quotaEn } from './quota-en.ts';
@@ -55,6 +56,7 @@ export const panelStringsEn = {
   clients: clientsEn,
   stageMenu: stageMenuEn,
   inspector: overviewEn,
+  load: loadEn,
   loadCharts: loadChartsEn,
   machinesMenu: machinesMenuEn,
   quota: quotaEn,

@@ -6,6 +6,7 @@ import { producerReportsKo } from './producer-reports-ko.ts';
 import { controllersKo } from './controllers-ko.ts';
 import { controllersReportsKo } from './controllers-reports-ko.ts';
 import { clientsKo } from './clients-ko.ts';
+import { loadKo } from './load-ko.ts';
 import { loadChartsKo } from './charts-under-load-ko.ts';
 import { machinesMenuKo } from './machines-menu-ko.ts';
 import { quotaKo } from './quota-ko.ts';
@@ -55,6 +56,7 @@ export const panelStringsKo: PanelStrings = {
   clients: clientsKo,
   stageMenu: stageMenuKo,
   inspector: overviewKo,
+  load: loadKo,
   loadCharts: loadChartsKo,
   machinesMenu: machinesMenuKo,
   quota: quotaKo,

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { showsNetwork, showsPartitions, showsPlainLogs } from '../../app/store/selectors.ts';
+import { showsLoad } from '../../app/store/under-load.ts';
 import { isCloseUp } from '../../scenario/links/view-state.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -9,10 +10,15 @@ import { ReportLines } from './ReportLines.tsx';
 import { progressOf } from './suggestion.ts';
 import { useClusterReports, useReport, type ReportSource } from './use-report.ts';
 import type { WithCloseUpReportsProps } from './WithCloseUpReports.tsx';
+import type { WithLoadReportsProps } from './WithLoadReports.tsx';
 
 const WithStageReports = lazyComponent(async () => (await import('./WithStageReports.tsx')).WithStageReports);
 export const WithCloseUpReports = lazyComponent<WithCloseUpReportsProps>(
   async () => (await import('./WithCloseUpReports.tsx')).WithCloseUpReports,
+  ({ ofCluster, children }) => children(ofCluster),
+);
+export const WithLoadReports = lazyComponent<WithLoadReportsProps>(
+  async () => (await import('./WithLoadReports.tsx')).WithLoadReports,
   ({ ofCluster, children }) => children(ofCluster),
 );
 
@@ -29,6 +35,13 @@ export function Narrator(props: NarratorProps) {
   const hasPlainLogs = usePlayground(showsPlainLogs) && props.isEmbedded !== true;
   const stage = usePlayground(showsNetwork) ? 'network' : hasPlainLogs ? 'logs' : 'cluster';
   const level = usePlayground(({ uiState }) => uiState.level);
+  const isUnderLoad = usePlayground(showsLoad);
+  if (stage === 'cluster' && isUnderLoad)
+    return (
+      <WithLoadReports ofCluster={clusterReports}>
+        {(source, offer) => <Narration {...props} stage={stage} source={source} offer={offer} />}
+      </WithLoadReports>
+    );
   if (stage === 'cluster' && isCloseUp(level))
     return (
       <WithCloseUpReports level={level} ofCluster={clusterReports}>
@@ -59,7 +72,7 @@ function Narration({ stage, source, offer, isEmbedded = false, onStartCourse }: 
   if (isEmbedded)
     return (
       <div className="narrator">
-        <ReportLines headline={report.headline} />
+        <ReportLines headline={report.headline} claim={report.claim} emphasis={report.emphasis} />
       </div>
     );
   if (stage === 'logs' || stage === 'network')
@@ -87,7 +100,12 @@ function Narration({ stage, source, offer, isEmbedded = false, onStartCourse }: 
   return (
     <div className={showsWelcome ? 'narrator large welcome' : 'narrator large'}>
       <div className="narrator-line">
-        <ReportLines headline={headline} detail={isSending ? strings.sending : detail} />
+        <ReportLines
+          headline={headline}
+          claim={report.claim}
+          emphasis={report.emphasis}
+          detail={isSending ? strings.sending : detail}
+        />
       </div>
       <NarratorButtons
         report={report}

@@ -11,6 +11,8 @@ import { narrationInputOf } from './narration-input.ts';
 export type ReportSource = (state: PlaygroundState) => Report;
 
 export interface ShownReport extends Pick<Report, 'headline' | 'detail' | 'role' | 'priority'> {
+  readonly claim?: string | undefined;
+  readonly emphasis?: string | undefined;
   readonly canExplain: boolean;
   explain(): void;
 }
@@ -43,8 +45,8 @@ export function useReport(source: ReportSource): ShownReport {
   const shown = usePlayground(
     useShallow((state: PlaygroundState) => {
       if (state.phase === 'loading') return LOADING;
-      const { headline, detail, role, priority, question } = source(state);
-      return { headline, detail, role, priority, canExplain: question !== null };
+      const { headline, detail, role, priority, question, claim, emphasis } = source(state);
+      return { headline, detail, role, priority, claim, emphasis, canExplain: question !== null };
     }),
   );
   return { ...shown, explain: () => playground.requestExplanation(source(playground.store.getState()).question) };

@@ -51,6 +51,10 @@ export interface Report extends ReportText {
   /** When an outcome was reached, if that is later than `atUs`. Its lifetime counts from then. */
   readonly endUs?: InstantUs;
   readonly question: WhyQuestion | null;
+  /** The start of a headline whose rest has figures that keep changing. Only this part is announced. */
+  readonly claim?: string;
+  /** The words of `claim` that name a fault. */
+  readonly emphasis?: string;
   /** What its headline is about. A report without a subject is hidden beside a lesson's paragraph. */
   readonly about?: readonly ReportSubject[];
 }

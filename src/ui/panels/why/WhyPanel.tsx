@@ -1,11 +1,12 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { formatFact, formatSubject } from '../../../projection/why/format-why.ts';
 import type { WhyAnswer, WhyStep } from '../../../projection/why/why-view.ts';
-import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import { usePage, usePanelStrings, usePlayground, useStrings } from '../../context/playground-context.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { NoWrapNames } from '../../components/NoWrapNames.tsx';
 import { clockText } from '../../layout/timeline-layout.ts';
 import { NarratedSentence } from '../../narrator/NarratedSentence.tsx';
+import { BottleneckLink, LoadExplanation } from './LoadExplanation.tsx';
 import { showEvent, showMessage } from './show-step.ts';
 import { isTimeAdvancing } from '../../../app/store/selectors.ts';
 import type { PartitionView } from '../../../projection/view.ts';
@@ -16,13 +17,14 @@ import { useLatestResult } from '../../logs/use-latest-result.ts';
 export function WhyPanel() {
   const servers = usePlayground((state) => state.view.run.servers);
   const { playground } = usePage();
-  const strings = useStrings();
+  const strings = usePanelStrings();
   const why = usePlayground((state) => state.why);
   const heading = useRef<HTMLHeadingElement>(null);
   const language = usePlayground((state) => state.preferences.language);
   const explanation = why?.answer ?? null;
   useEffect(() => heading.current?.focus(), [why?.isAnswered]);
   if (why === null) return null;
+  const isOfLoad = why.question.kind === 'bottleneck';
   const close = (): void => playground.requestExplanation(null);
   return (
     <section
@@ -38,7 +40,9 @@ export function WhyPanel() {
         <Icon name="search" size={15} />
         <h2 ref={heading} tabIndex={-1}>
           {explanation?.subject.type === 'event' ? <small>{strings.why.label}</small> : null}
-          {explanation === null ? (
+          {isOfLoad ? (
+            strings.load.details.why
+          ) : explanation === null ? (
             strings.why.label
           ) : (
             <NarratedSentence sentence={formatSubject(servers, language, explanation.subject)} />
@@ -49,12 +53,15 @@ export function WhyPanel() {
         </button>
       </header>
       {explanation === null ? null : <Losses answer={explanation} />}
-      {explanation === null ? (
+      {isOfLoad ? (
+        <LoadExplanation />
+      ) : explanation === null ? (
         <p className="empty">{why.isAnswered ? strings.why.gone : strings.why.looking}</p>
       ) : (
         <Answer answer={explanation} />
       )}
-      {why.isAnswered ? (
+      {why.question.kind === 'machine' ? <BottleneckLink host={why.question.host} /> : null}
+      {why.isAnswered && !isOfLoad ? (
         <p className="why-moment">
           {explanation === null ? null : <span>{strings.why.at(clockText(explanation.atUs, 'millis'))}</span>}
           <button type="button" className="link" onClick={() => playground.requestExplanation({ ...why.question })}>

@@ -4,6 +4,8 @@ import type { MenuAction } from '../../components/ActionMenu.tsx';
 import { actionOfDialog, useGuard } from '../../components/use-guard.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { addBroker, addGroup, addProducer, addTopic } from '../../menus/additions.ts';
+import { sendAddition } from '../../menus/send-addition.ts';
+import { addPartition } from '../../menus/topic-commands.ts';
 
 const ADDITIONS = {
   topic: { add: addTopic, dialog: 'createTopic' },
@@ -43,5 +45,28 @@ export function AddButton({ thing, style }: { readonly thing: Addition; readonly
       <Icon name="plus" size={11} />
       {strings.things[thing]}
     </button>
+  );
+}
+
+/** Under load, more partitions are a common change, so a topic's heading has a button for it. Its menu does the same. */
+export function AddPartition({ topic, left }: { readonly topic: string; readonly left: number }) {
+  const { playground } = usePage();
+  const guard = useGuard();
+  const strings = usePanelStrings().load;
+  return (
+    <span role="gridcell">
+      <button
+        type="button"
+        className="grid-add small"
+        style={{ left }}
+        tabIndex={-1}
+        aria-label={strings.addPartition(topic)}
+        {...guard('admin')}
+        onClick={() => sendAddition(playground, (state) => [addPartition(state, topic)])}
+      >
+        <Icon name="plus" size={10} />
+        {strings.partition}
+      </button>
+    </span>
   );
 }

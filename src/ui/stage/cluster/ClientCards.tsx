@@ -6,7 +6,10 @@ import { parsePartitionName } from '../../../engine/kernel/partition-name.ts';
 import type { GridMember, GridProducer, GridReader } from '../../../projection/grid/grid-clients.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { useSampled } from '../../context/use-sampled.ts';
 import { SendBox } from '../../messages/SendBox.tsx';
+import { ProducerLoad, ReaderLoad } from '../load/ClientLoad.tsx';
+import { MachineButtons } from '../load/MachineButtons.tsx';
 import { boxStyle } from '../simple/box-style.ts';
 import { below } from '../shared/CardParts.tsx';
 import { ClientCard, type ClientCardProps } from '../shared/ClientCard.tsx';
@@ -30,7 +33,8 @@ const MAX_OPEN = 2;
 export const ClientCards = memo(function ClientCards({ frame }: { readonly frame: GridFrame }) {
   const strings = usePanelStrings().cluster;
   const producers = usePlayground(shownProducers);
-  const readers = usePlayground(shownReaders);
+  // Under load, a lag changes with every frame.
+  const readers = useSampled(shownReaders, frame.load === null ? 'exact' : 'sampled');
   const topic = usePlayground((state) => selectedRow(state)?.topic);
   const hasHint = usePlayground(({ uiState }) => uiState.revealed === null) && topic !== undefined;
   const hasZones = usePlayground(({ view }) => view.zones.length > 1);
@@ -38,6 +42,7 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
     ({ view, status }) => status?.host === 'served' && view.producers.length + view.externals.length === 0,
   );
   const isFull = frame.clients === 'cards';
+  const isLoaded = frame.load !== null;
   const sender = senderOf(producers, topic);
   // The groups of the selected topic list their members. Among many cards, only the first has room for that.
   const opened = readers
@@ -53,7 +58,8 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
               key={producer.host}
               producer={producer}
               isFull={isFull}
-              sends={isFull && producer === sender}
+              sends={isFull && producer === sender && !isLoaded}
+              load={!isLoaded ? 'none' : producer === sender ? 'all' : 'slider'}
             />
           ))}
           {writes.map((reader) => (
@@ -62,7 +68,7 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
           {awaitsClients && isFull ? <NoClientsCard /> : null}
           <AddButton thing="producer" />
         </div>
-        {isFull && hasHint && producers.length + writes.length <= MAX_OPEN ? (
+        {isFull && hasHint && !isLoaded && producers.length + writes.length <= MAX_OPEN ? (
           <p className="grid-hint">
             {frame.cells === 'numbers' ? `${strings.numberHint} ${strings.dragHint}` : strings.dragHint}
           </p>
@@ -75,12 +81,14 @@ export const ClientCards = memo(function ClientCards({ frame }: { readonly frame
               key={`${reader.kind} ${reader.id}`}
               reader={reader}
               isFull={isFull}
-              isOpen={isFull && opened.includes(reader)}
+              isOpen={isFull && !isLoaded && opened.includes(reader)}
+              isLoaded={isLoaded}
             />
           ))}
           <AddButton thing="group" />
         </div>
         {isFull && hasZones ? <CrossZoneFigure /> : null}
+        {isLoaded ? <MachineButtons hasNote={isFull && readers.length < 2 && !hasZones} /> : null}
       </div>
     </>
   );
@@ -125,7 +133,7 @@ function Card({ subject, name, isDead = false, onOpen, figure, children, ...card
   const open = ({ target, currentTarget }: MouseEvent<HTMLElement>): void => {
     // A menu's clicks also arrive here, although it is drawn elsewhere.
     if (!(target instanceof Element) || !currentTarget.contains(target)) return;
-    if (target.closest('button:not(.grid-client-name), form') === null) onOpen(currentTarget);
+    if (target.closest('button:not(.grid-client-name), form, .step-slider') === null) onOpen(currentTarget);
   };
   return (
     <ClientCard
@@ -157,12 +165,15 @@ const ProducerCard = memo(function ProducerCard(props: {
   readonly producer: GridProducer;
   readonly isFull: boolean;
   readonly sends: boolean;
+  /** Which of its controls the card has under load. */
+  readonly load: 'none' | 'slider' | 'all';
 }) {
   const { store } = usePage().playground;
   const { cluster: strings, stage, served } = usePanelStrings();
   const { host, name, topic, process, bufferedCount, failedCount } = props.producer;
   const subject = { kind: 'machine', host } as const;
   const isRunning = process === null || process === 'running';
+  const isLoaded = props.load !== 'none' && process !== null;
   return (
     <Card
       {...{ subject, hosts: [host], isDead: !isRunning }}
@@ -170,12 +181,14 @@ const ProducerCard = memo(function ProducerCard(props: {
       name={name === '' ? served.external.unnamed : name}
       onOpen={(from) => openSubject(store, subject, from, producerLevelOf(store.getState(), host))}
     >
-      {props.isFull || (isRunning && bufferedCount === 0) ? (
+      {isLoaded ? (
+        <ProducerLoad host={host} isWide={props.isFull} hasConfigs={props.load === 'all'} />
+      ) : props.isFull || (isRunning && bufferedCount === 0) ? (
         <p>{topic === null ? served.external.client : strings.writesTo(topic)}</p>
       ) : null}
       {!isRunning ? (
         <p className="bad">{stage.processes[process]}</p>
-      ) : bufferedCount > 0 ? (
+      ) : bufferedCount > 0 && !isLoaded ? (
         <p className="held">{strings.buffered(bufferedCount)}</p>
       ) : null}
       {isRunning && failedCount > 0 ? <p className="bad">{strings.failedSends(failedCount)}</p> : null}
@@ -212,8 +225,9 @@ const ReaderCard = memo(function ReaderCard(props: {
   readonly reader: GridReader;
   readonly isFull: boolean;
   readonly isOpen: boolean;
+  readonly isLoaded: boolean;
 }) {
-  const { reader, isFull, isOpen } = props;
+  const { reader, isFull, isOpen, isLoaded } = props;
   const { store } = usePage().playground;
   const { cluster: strings, served } = usePanelStrings();
   const { id, kind, topics, state, lag, members } = reader;
@@ -221,7 +235,7 @@ const ReaderCard = memo(function ReaderCard(props: {
   const lagText =
     lag === null ? null : (
       <span className="grid-lag">
-        {strings.lag} <b>{lag}</b>
+        {strings.lag} <b>{isLoaded ? lag.toLocaleString('en') : lag}</b>
       </span>
     );
   const pausedCount = members.filter(({ status }) => status === 'paused').length;
@@ -237,6 +251,7 @@ const ReaderCard = memo(function ReaderCard(props: {
       isMarked={(target) => isAtReader(target, reader)}
     >
       <p>{isFull ? strings.reads(strings.readerKinds[kind], topics) : lagText}</p>
+      {isLoaded ? <ReaderLoad hosts={members.map(({ host }) => host)} isWide={isFull} /> : null}
       {state === 'stable' ? null : (
         <p className={state === 'noCoordinator' ? 'bad' : 'changing'}>{strings.groupStates[state]}</p>
       )}

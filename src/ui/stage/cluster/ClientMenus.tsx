@@ -4,6 +4,8 @@ import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu, type MenuAction } from '../../components/ActionMenu.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSampled } from '../../context/use-sampled.ts';
+import { ProducerControls } from '../load/ClientLoad.tsx';
+import { MachineButtons } from '../load/MachineButtons.tsx';
 import { boxStyle } from '../simple/box-style.ts';
 import { LessonMarks } from '../shared/CardParts.tsx';
 import { useAdditions } from './AddButtons.tsx';
@@ -17,6 +19,8 @@ import { openSubject } from './open-menu.ts';
 
 /** A phone has room for this many groups side by side. */
 const MAX_PHONE_READERS = 2;
+/** From this width, the producer's configs fit into the row of menus. */
+const MIN_CONFIGS_WIDTH = 1200;
 
 /** Lists the clients in two menus, where there is no room for their cards. */
 export const ClientMenus = memo(function ClientMenus({ frame }: { readonly frame: GridFrame }) {
@@ -41,7 +45,7 @@ function Producers({ frame }: { readonly frame: GridFrame }) {
   const additions = useAdditions(frame.form === 'embed' ? [] : ['producer']);
   const anchor = useRef<HTMLSpanElement>(null);
   const hosts = producers.map(({ host }) => host);
-  const sender = frame.form === 'phone' ? senderOf(producers, topic) : undefined;
+  const sender = frame.form === 'phone' || frame.load !== null ? senderOf(producers, topic) : undefined;
   const actions = producers.map(({ host, name, topic: own, process, bufferedCount, failedCount }): MenuAction => {
     const states =
       process !== null && process !== 'running'
@@ -71,7 +75,11 @@ function Producers({ frame }: { readonly frame: GridFrame }) {
           <LessonMarks isAt={(target) => target.kind === 'machine' && hosts.includes(target.host)} />
         </span>
       )}
-      {sender === undefined ? null : <RowSendBox host={sender.host} />}
+      {sender === undefined ? null : frame.load === null ? (
+        <RowSendBox host={sender.host} />
+      ) : (
+        <ProducerControls host={sender.host} hasConfigs={frame.form === 'phone' || frame.width >= MIN_CONFIGS_WIDTH} />
+      )}
     </div>
   );
 }
@@ -95,6 +103,7 @@ function Readers({ frame }: { readonly frame: GridFrame }) {
   const lists = isListed ? readers.map((one) => [one]) : actions.length + additions.length === 0 ? [] : [readers];
   return (
     <div ref={element} className="grid-menus at-end" style={boxStyle(frame.readers)} data-side="consumer">
+      {frame.load === null || frame.form === 'embed' ? null : <MachineButtons hasNote={false} />}
       {lists.map((list, i) => {
         const hosts = list.flatMap(({ members }) => members.map(({ host }) => host));
         const [only] = isListed ? list : [];

@@ -4,6 +4,9 @@ import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import { useSize, type Size } from '../../interactions/use-size.ts';
 import type { DrawingProps } from '../shared/drawing-props.ts';
+import { Gauges } from '../load/Gauges.tsx';
+import { LoadCharts } from '../load/LoadCharts.tsx';
+import { boxStyle } from '../simple/box-style.ts';
 import { CurrentMessage } from '../motion/CurrentMessage.tsx';
 import { LessonMarks } from '../shared/CardParts.tsx';
 import { AddButton, useAdditions } from './AddButtons.tsx';
@@ -15,7 +18,9 @@ import { BrokerFaults } from './Faults.tsx';
 import { Grid } from './Grid.tsx';
 import { RowLinks } from './RowLinks.tsx';
 import { useGridScene, type GridScene } from './use-grid-scene.ts';
+import '../../theme/close-ups.css';
 import '../../theme/cluster-stage.css';
+import '../../theme/load.css';
 
 /** Draws every partition as a row and every broker as a column, between the clients and above the control plane. */
 export const ClusterStage = memo(function ClusterStage({ isEmbedded }: DrawingProps) {
@@ -43,14 +48,25 @@ function Scene({ root, size, isEmbedded }: SceneProps) {
   const style = { height: frame.height, '--cell-height': `${plan.cellHeight}px` } as CSSProperties;
   const tightness = frame.columnWidth < 112 ? ' tight' : '';
   return (
-    <div className={`cluster-scene on-${frame.form} as-${frame.clients} with-${frame.cells}${tightness}`} style={style}>
+    <div
+      className={`cluster-scene on-${frame.form} as-${frame.clients} with-${frame.cells}${tightness}${frame.load === null ? '' : ' under-load'}`}
+      style={style}
+    >
       {frame.clients === 'menus' ? <ClientMenus frame={frame} /> : <ClientCards frame={frame} />}
-      {frame.form === 'phone' ? <CurrentMessage /> : null}
+      {frame.form === 'phone' && frame.load === null ? <CurrentMessage /> : null}
       <Grid scene={scene}>
         <Corners scene={scene} />
+        {frame.load === null ? null : <Gauges frame={frame} columns={columns} />}
       </Grid>
       <BrokerFaults scene={scene} />
       {frame.strip.height === 0 ? null : <ClusterStrip frame={frame} columns={columns} />}
+      {frame.load === null ? null : (
+        <div className="load-charts-place" style={boxStyle(frame.load.charts)}>
+          <LoadCharts
+            form={frame.form !== 'desktop' ? frame.form : frame.load.charts.width < 1100 ? 'narrow' : 'wide'}
+          />
+        </div>
+      )}
       <RowLinks scene={scene} root={root} />
       {frame.form === 'phone' ? <Legend /> : null}
     </div>

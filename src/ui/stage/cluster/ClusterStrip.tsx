@@ -1,11 +1,9 @@
 import { memo } from 'react';
 import { controllersLevelOf } from '../../../app/store/levels.ts';
 import { useShallow } from 'zustand/react/shallow';
-import type { PlaygroundState } from '../../../app/store/playground-store.ts';
-import { brokerByHost, isTaught, linkBetween } from '../../../app/store/selectors.ts';
+import { brokerByHost, linkBetween } from '../../../app/store/selectors.ts';
 import { latestDecisionOf } from '../../../projection/grid/latest-decision.ts';
 import { reachesQuorum } from '../../../projection/diagnosis/reachability.ts';
-import type { ClusterMode } from '../../../engine/world/scenario.ts';
 import { hasQuorum, type View } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
@@ -13,7 +11,6 @@ import { bottomOf, rightOf } from '../../layout/geometry.ts';
 import { boxStyle } from '../simple/box-style.ts';
 import { LessonMarks } from '../shared/CardParts.tsx';
 import { SessionRing } from '../simple/ControllerStrip.tsx';
-import { sessionStatusOf } from '../simple/session-status.ts';
 import { ControlPlanePill } from '../simple/TopicLine.tsx';
 import { FaultBadge } from './Faults.tsx';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
@@ -21,12 +18,10 @@ import { sessionX } from './grid-routes.ts';
 import { networkFaults } from './grid-selectors.ts';
 import { LinkLine } from './LinkLine.tsx';
 import { contextMenuOf, openSubject } from './open-menu.ts';
+import { sessionOf, useSession, wordingOf } from './use-session.ts';
 import { shownTopicNames } from '../../../app/store/cluster-rows.ts';
 
-const SECOND_US = 1_000_000;
 const MIN_SHARED_WIDTH = 130;
-/** Heartbeats arrive with the records of a partition, so without one a healthy session's ring stays full. */
-const UNTIMED = { atUs: Infinity, timeoutMs: 1 };
 
 interface StripProps {
   readonly frame: GridFrame;
@@ -125,37 +120,12 @@ export const ClusterStrip = memo(function ClusterStrip({ frame, columns }: Strip
   );
 });
 
-/** The texts of ZooKeeper mode say the same without the word "fenced". */
-function wordingOf(state: PlaygroundState): ClusterMode {
-  return isTaught(state, 'brokerFencing') ? state.view.run.mode : 'zookeeper';
-}
-
 function isSessionLinkFaulty(view: View, host: string): boolean {
   const broker = brokerByHost(view, host);
   const isSlow = view.quorum.servers.some(
     (server) => server.role === 'leading' && linkBetween(view, host, server.host)?.slow === true,
   );
   return broker !== null && (isSlow || !reachesQuorum(view, broker));
-}
-
-function sessionOf(state: PlaygroundState, { host, brokerId }: GridColumn) {
-  const { view, focus } = state;
-  const broker = brokerByHost(view, host);
-  const status = broker === null ? 'none' : sessionStatusOf(view, broker);
-  const session = broker?.sessionExpiry ?? focus?.sessions.find((row) => row.brokerId === brokerId);
-  const isCurrent = view.metadata.controller === brokerId || !view.metadata.known;
-  return {
-    status,
-    session: status === 'healthy' ? (session ?? UNTIMED) : status === 'silent' ? session : undefined,
-    secondsLeft:
-      status === 'silent' && session !== undefined
-        ? Math.max(0, Math.ceil((session.atUs - view.nowUs) / SECOND_US))
-        : null,
-    controller: broker?.isController === true ? (isCurrent ? 'current' : 'stale') : null,
-    isStopping: broker?.process === 'stopping',
-    wording: wordingOf(state),
-    peer: view.quorum.servers.find(({ role }) => role === 'leading')?.host ?? host,
-  } as const;
 }
 
 interface SessionProps {
@@ -167,20 +137,9 @@ interface SessionProps {
 
 function Session({ frame, column, isCrossed, hasRing }: SessionProps) {
   const { stage } = usePanelStrings();
-  const { strip } = stage.simple;
   const { host } = column;
-  const { status, session, secondsLeft, controller, isStopping, wording, peer } = usePlayground(
-    useShallow((state) => sessionOf(state, column)),
-  );
+  const { status, session, secondsLeft, controller, peer, text } = useSession(column);
   const faults = usePlayground(networkFaults).sessions.filter(({ a, b }) => a === host || b === host);
-  const text =
-    secondsLeft !== null
-      ? strip.short.expiresIn(secondsLeft)
-      : status === 'expired' || status === 'none'
-        ? strip.short[status][wording]
-        : isStopping
-          ? stage.processes.stopping
-          : strip[status];
   const [x, top] = [sessionX(frame, column), bottomOf(frame.grid)];
   const hasText = frame.heads === 'full';
   return (

@@ -5,6 +5,7 @@ import { BrokerColumn, ZoneFrames } from './BrokerColumns.tsx';
 import { SCROLLBAR } from './grid-frame.ts';
 import { MoveMenu, MovingReplica, RequestedReplica } from './MovingReplica.tsx';
 import { NAME_COLUMN, PartitionRow } from './PartitionRow.tsx';
+import { OtherRows } from './OtherRows.tsx';
 import { TopicHeading } from './TopicHeading.tsx';
 import { elementAt, placeAt, useGridKeys } from './use-grid-keys.ts';
 import type { GridScene } from './use-grid-scene.ts';
@@ -39,7 +40,7 @@ export function Grid({ scene, children }: { readonly scene: GridScene; readonly 
     event.preventDefault();
     event.stopPropagation();
   };
-  const shownIds = lines.map(({ id }) => id).join();
+  const shownIds = lines.flatMap(({ id, kind, topic }) => (kind === 'rest' ? topic.keys : id)).join();
   const heldColumn = scene.brokers.findIndex(({ brokerId }) => brokerId === held?.brokerId);
   return (
     <>
@@ -75,6 +76,7 @@ export function Grid({ scene, children }: { readonly scene: GridScene; readonly 
           {lines.map(({ id, kind, topic, y, height }) => {
             const stop = keys.stop.id === id ? keys.stop.column : null;
             const line = { id, y, height, frame, columns, stop, index: plan.lines.findIndex((one) => one.id === id) };
+            if (kind === 'rest') return <OtherRows key={id} {...line} topic={topic} />;
             return kind === 'row' ? (
               <PartitionRow
                 key={id}

@@ -8,10 +8,11 @@ interface LinkLineProps {
   readonly ends: readonly [string, string];
   readonly className: string;
   readonly path: LinkPath;
+  readonly width?: number | undefined;
 }
 
 /** A network link, which opens its menu. It is no Tab stop, because each machine's menu lists its links too. */
-export function LinkLine({ ends: [a, b], className, path }: LinkLineProps) {
+export function LinkLine({ ends: [a, b], className, path, width }: LinkLineProps) {
   const { store } = usePage().playground;
   const strings = usePanelStrings().cluster;
   const nameOf = useMachineName();
@@ -29,7 +30,7 @@ export function LinkLine({ ends: [a, b], className, path }: LinkLineProps) {
     >
       <title>{name}</title>
       <path className="hit" d={outline} />
-      <path className={className} d={outline} />
+      <path className={className} d={outline} style={{ strokeWidth: width }} />
     </g>
   );
 }

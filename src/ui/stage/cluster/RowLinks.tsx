@@ -8,6 +8,8 @@ import { usePage, usePlayground } from '../../context/playground-context.tsx';
 import { StoryMessages } from '../motion/StoryMessages.tsx';
 import { useAnchors } from '../shared/use-anchors.ts';
 import { pathOfLink, routeMessage, type ClientEnds } from './grid-routes.ts';
+import { hasRoomForRates } from './grid-lines.ts';
+import { LinkRates, rateOfLink, thicknessOf } from './LinkRates.tsx';
 import { LinkLine } from './LinkLine.tsx';
 import { selectedRow } from '../../../app/store/cluster-rows.ts';
 import type { GridScene } from './use-grid-scene.ts';
@@ -21,13 +23,16 @@ interface RowLinksProps {
   readonly root: RefObject<HTMLElement | null>;
 }
 
-/** Draws the links of the selected row, and the story's messages on them. */
+/** Draws the links of the selected row, and the story's messages on them. Under load, they thicken with their bytes instead. */
 export const RowLinks = memo(function RowLinks({ scene, root }: RowLinksProps) {
   const { store } = usePage().playground;
   const links = usePlayground((state) => {
     const partition = selectedRow(state);
     return partition === null ? NO_LINKS : rowLinksOf(partition, state.view);
   });
+  const rates = usePlayground(({ view }) => view.load?.links);
+  const capacity = usePlayground(({ view }) => view.run.hardware?.networkBytesPerSecond);
+  const rateOf = (link: RowLink) => rateOfLink(rates, scene, link);
   const ends = useClientEnds(root, scene.frame, links);
   const route = useCallback(
     (message: StoryMessage) => routeMessage(scene, ends, store.getState().view, message),
@@ -42,11 +47,21 @@ export const RowLinks = memo(function RowLinks({ scene, root }: RowLinksProps) {
           const path = isDrawn ? pathOfLink(scene, ends, link) : undefined;
           const tone = !link.isLive ? 'dead' : link.role === 'producer' ? 'produce' : 'fetch';
           return path === undefined ? null : (
-            <LinkLine key={`${link.role} ${link.host}`} ends={[link.host, link.server]} className={tone} path={path} />
+            <LinkLine
+              key={`${link.role} ${link.host}`}
+              ends={[link.host, link.server]}
+              className={link.isLive && rateOf(link)?.kind === 'move' ? 'move' : tone}
+              path={path}
+              width={link.isLive ? thicknessOf(rateOf(link), capacity) : undefined}
+            />
           );
         })}
       </svg>
-      <StoryMessages route={route} />
+      {scene.frame.load === null ? (
+        <StoryMessages route={route} />
+      ) : hasRoomForRates(scene.plan) ? (
+        <LinkRates scene={scene} links={links.flatMap((link) => ({ link, rate: rateOf(link) }))} />
+      ) : null}
     </>
   );
 });

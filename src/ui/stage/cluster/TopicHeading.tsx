@@ -5,6 +5,7 @@ import type { GridTopic } from '../../../projection/grid/grid-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { LessonMarks } from '../shared/CardParts.tsx';
+import { AddPartition } from './AddButtons.tsx';
 import { STATUS_TONES } from './cell-look.ts';
 import { MenuButton } from './MenuButton.tsx';
 import { contextMenuOf, openSubject } from './open-menu.ts';
@@ -84,7 +85,11 @@ export const TopicHeading = memo(function TopicHeading(props: HeadingProps) {
           {strings.rowsInView(keys.length - hidden, keys.length)}
         </span>
       ) : null}
-      {hidden > 0 || frame.heads === 'ids' ? <Summary {...props} /> : null}
+      {frame.load !== null && frame.form === 'desktop' && !isFolded ? (
+        <AddPartition topic={topic} left={frame.statusX - frame.grid.x + 2} />
+      ) : hidden > 0 || frame.heads === 'ids' ? (
+        <Summary {...props} />
+      ) : null}
     </div>
   );
 });

@@ -15,6 +15,8 @@ export interface FrameInput {
   /** The number of characters in the longest partition name. */
   readonly nameLength: number;
   readonly hasStrip: boolean;
+  /** Under load, gauges and charts take the place of the strip. */
+  readonly isLoaded?: boolean;
   /** The indexes of the brokers that have a wall at their left. */
   readonly walls: readonly number[];
 }
@@ -40,6 +42,16 @@ export interface GridFrame {
   readonly columnWidth: number;
   readonly columnGap: number;
   readonly strip: Rect;
+  /** The rows end here, above the gauges if there are any. */
+  readonly rowsBottom: number;
+  /** This is null unless the run is under load. */
+  readonly load: LoadFrame | null;
+}
+
+export interface LoadFrame {
+  /** With `busiest`, each broker has room for only one gauge. */
+  readonly gauges: 'all' | 'busiest';
+  readonly charts: Rect;
 }
 
 export interface GridColumn extends GridBroker {
@@ -79,8 +91,17 @@ const WIDTHS = {
   phone: { margin: 8, producers: 0, readers: 0, gutter: 0, names: 108, status: 0, pitch: 0 },
 } as const satisfies Record<string, Widths>;
 
+/** Under load, a producer's card has its slider and configs. */
+const LOADED_WIDTHS = {
+  ...WIDTHS,
+  cards: { ...WIDTHS.cards, producers: 192, names: 124, status: 156 },
+  names: { ...WIDTHS.names, producers: 128, names: 112, status: 124, pitch: 82 },
+  menus: { ...WIDTHS.menus, status: 156 },
+} as const satisfies Record<string, Widths>;
+
 export function gridFrameOf(input: FrameInput): GridFrame {
-  const { size, isEmbedded, brokers, nameLength } = input;
+  const { size, isEmbedded, brokers, nameLength, isLoaded = false } = input;
+  const allWidths = isLoaded ? LOADED_WIDTHS : WIDTHS;
   const form = size.width < (isEmbedded ? 480 : 600) ? 'phone' : isEmbedded ? 'embed' : 'desktop';
 
   const namesOf = ({ names }: Widths): number => clamp(nameLength * 7 + 30, names, Math.max(names, size.width / 6));
@@ -89,9 +110,9 @@ export function gridFrameOf(input: FrameInput): GridFrame {
   const fits = (name: 'cards' | 'names'): boolean =>
     form === 'desktop' &&
     brokers.length < MIN_MANY_BROKERS &&
-    roomOf(WIDTHS[name]) >= brokers.length * WIDTHS[name].pitch + gapsAmong(input, brokers.length);
+    roomOf(allWidths[name]) >= brokers.length * allWidths[name].pitch + gapsAmong(input, brokers.length);
   const clients = fits('cards') ? 'cards' : fits('names') ? 'names' : 'menus';
-  const widths = WIDTHS[form === 'desktop' ? clients : form];
+  const widths = allWidths[form === 'desktop' ? clients : form];
   const { columnCount, gaps, room } = fitColumns(input, roomOf(widths) - (form === 'phone' ? 0 : SCROLLBAR / 2));
   const pitch = Math.min(MAX_PITCH, Math.floor(room / columnCount));
   const columnGap = pitch < 80 ? 4 : 8;
@@ -100,7 +121,7 @@ export function gridFrameOf(input: FrameInput): GridFrame {
   const margin = widths.margin + Math.floor((room - pitch * columnCount) / 2);
   const gridX = margin + widths.producers + widths.gutter;
   const gridWidth = size.width - gridX - margin - widths.readers - widths.gutter;
-  const rows = heightsOf(input, { form, clients, heads }, columnCount);
+  const rows = (isLoaded ? loadedHeightsOf : heightsOf)(input, { form, clients, heads }, columnCount);
   const { top, bottom, height } = rows;
   const side = (x: number, width: number, menusY: number): Rect =>
     clients === 'menus'
@@ -124,6 +145,13 @@ export function gridFrameOf(input: FrameInput): GridFrame {
     columnWidth: pitch - columnGap,
     columnGap,
     strip: { x: margin, y: rows.stripY, width: size.width - 2 * margin, height: rows.stripHeight },
+    rowsBottom: rows.rowsBottom,
+    load: isLoaded
+      ? {
+          gauges: form === 'desktop' ? 'all' : 'busiest',
+          charts: { x: margin, y: rows.stripY, width: size.width - 2 * margin, height: CHARTS_HEIGHTS[form] },
+        }
+      : null,
   };
 }
 
@@ -166,7 +194,33 @@ function heightsOf(
   const stripY = height - foot - stripHeight;
   const producersY = top === FAULTS ? top : 2;
   const readersY = form === 'phone' ? stripY + stripHeight + 8 : producersY;
-  return { top, columnsTop, rowsTop, bottom: stripY - stripGap, stripY, stripHeight, height, producersY, readersY };
+  const bottom = stripY - stripGap;
+  return { top, columnsTop, rowsTop, rowsBottom: bottom, bottom, stripY, stripHeight, height, producersY, readersY };
+}
+
+export const GAUGE_HEIGHT = 24;
+const CHARTS_HEIGHTS = { desktop: 120, embed: 28, phone: 170 };
+const GAUGES_HEIGHTS = { desktop: 4 * GAUGE_HEIGHT + 8, embed: 44, phone: 52 };
+
+function loadedHeightsOf(
+  { size, brokers }: FrameInput,
+  { form, clients, heads }: Pick<GridFrame, 'form' | 'clients' | 'heads'>,
+  columnCount: number,
+): ReturnType<typeof heightsOf> {
+  // A phone has a row for the slider, and one for the configs.
+  const top = form === 'phone' ? 96 + FAULTS : clients === 'menus' ? 42 : FAULTS / 2;
+  const columnsTop = top + (brokers.some(({ rack }) => rack !== null) ? ZONE_HEAD : 0);
+  const rowsTop = columnsTop + (form === 'phone' ? 50 : heads === 'full' ? 62 : 32);
+  const gap = 8 + (columnCount < brokers.length ? SCROLLBAR : 0);
+  // A phone has the groups, the machines' menu and the legend below the chart.
+  const below = CHARTS_HEIGHTS[form] + (form === 'phone' ? 130 : 6);
+  const rowsHeight = form === 'phone' ? 160 : MIN_ROWS_HEIGHT + 20;
+  const height = Math.max(size.height, rowsTop + rowsHeight + GAUGES_HEIGHTS[form] + gap + below);
+  const stripY = height - below;
+  const bottom = stripY - gap;
+  const readersY = form === 'phone' ? stripY + CHARTS_HEIGHTS.phone + 8 : 2;
+  const rowsBottom = bottom - GAUGES_HEIGHTS[form];
+  return { top, columnsTop, rowsTop, rowsBottom, bottom, stripY, stripHeight: 0, height, producersY: 2, readersY };
 }
 
 function gapBefore({ brokers, walls }: Pick<FrameInput, 'brokers' | 'walls'>, index: number): number {

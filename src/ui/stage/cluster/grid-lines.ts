@@ -1,13 +1,13 @@
 import type { GridTopic } from '../../../projection/grid/grid-view.ts';
-import { bottomOf, clamp } from '../../layout/geometry.ts';
+import { clamp } from '../../layout/geometry.ts';
 import type { GridFrame } from './grid-frame.ts';
 
-/** A topic's heading, or a partition's row. */
+/** A topic's heading, a partition's row, or under load the `rest` of a topic's rows. */
 export interface GridLine {
   /** The partition's key, or the topic's name after a space, which no key has. */
   readonly id: string;
   readonly topic: GridTopic;
-  readonly kind: 'row' | 'open' | 'folded';
+  readonly kind: 'row' | 'open' | 'folded' | 'rest';
   readonly height: number;
 }
 
@@ -44,14 +44,45 @@ function headingId(topic: string): string {
   return ` ${topic}`;
 }
 
-export function linePlanOf(frame: GridFrame, { topics, selected, folded, preferred }: LinesInput): LinePlan {
+export function hasRoomForRates({ laneGap }: LinePlan): boolean {
+  return laneGap >= 14;
+}
+
+/** Under load, a topic with more partitions than this may show only the selected one. */
+const MAX_LOADED_ROWS = 3;
+/** The room for the selected row's links: with their labels, and without. */
+const LINKS = { labelled: 50, bare: 22 };
+
+export function linePlanOf(frame: GridFrame, input: LinesInput): LinePlan {
+  const plan = planOf(frame, input, LINKS.labelled);
+  if (frame.load === null || plan.maxScroll === 0) return plan;
+  const tight = planOf(frame, input, LINKS.bare);
+  const topic = tight.lines.find(({ id }) => id === input.selected)?.topic;
+  if (tight.maxScroll === 0 || topic === undefined || topic.keys.length <= MAX_LOADED_ROWS) return tight;
+  const rest = { topic: topic.topic, keys: topic.keys.filter((key) => key !== input.selected) };
+  const shortened = { topic: topic.topic, keys: [input.selected ?? '', restId(topic.topic)] };
+  const topics = input.topics.map((one) => (one === topic ? shortened : one));
+  const roomy = planOf(frame, { ...input, topics }, LINKS.labelled);
+  const folded = roomy.maxScroll === 0 ? roomy : planOf(frame, { ...input, topics }, LINKS.bare);
+  const lines = folded.lines.map((line): GridLine => {
+    if (line.topic !== shortened) return line;
+    return line.id === restId(topic.topic) ? { ...line, kind: 'rest', topic: rest } : { ...line, topic };
+  });
+  return { ...folded, lines };
+}
+
+function restId(topic: string): string {
+  return `${headingId(topic)} rest`;
+}
+
+function planOf(frame: GridFrame, { topics, selected, folded, preferred }: LinesInput, linksHeight: number): LinePlan {
   const room = roomOf(frame);
   const isPhone = frame.form === 'phone';
   const hasLabels = frame.cells !== 'icons';
   // An embed's statuses have one line, so its rows can be lower.
   const minLabelled = frame.form === 'embed' ? 26 : 31;
   const [minPitch, maxPitch] = isPhone ? [40, 44] : hasLabels ? [minLabelled, 35] : [25, 35];
-  const extra = hasLabels ? 50 : isPhone ? 0 : 14;
+  const extra = hasLabels ? linksHeight : isPhone ? 0 : 14;
   const heights = { open: isPhone ? 30 : hasLabels ? 23 : 31, folded: isPhone ? 40 : minLabelled };
   const pitchFor = (open: readonly GridTopic[]): number =>
     (room - extra - open.length * heights.open - (topics.length - open.length) * heights.folded) /
@@ -85,13 +116,13 @@ export function linePlanOf(frame: GridFrame, { topics, selected, folded, preferr
     end,
     maxScroll: scrolling.length - countFitting(scrolling.toReversed(), pinsHeadings ? rowsRoom : room),
     cellHeight: pitch - (isPhone ? 10 : pitch < 31 ? 4 : 6),
-    laneGap: hasLabels ? 14 : 5,
+    laneGap: !hasLabels ? 5 : linksHeight === LINKS.labelled ? 14 : 7,
     isCrowded,
   };
 }
 
 function roomOf(frame: GridFrame): number {
-  return bottomOf(frame.grid) - frame.rowsTop - FOOT;
+  return frame.rowsBottom - frame.rowsTop - FOOT;
 }
 
 function heightOf(lines: readonly GridLine[]): number {

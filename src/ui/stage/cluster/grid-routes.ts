@@ -20,7 +20,7 @@ export function sessionX(frame: GridFrame, column: GridColumn): number {
 }
 
 /** Returns the heights of the selected row's cells and of the lanes above and below them, if it is in view. */
-function lanesOf({ lines, plan, selected }: RoutedScene) {
+export function lanesOf({ lines, plan, selected }: RoutedScene) {
   const line = lines.find(({ id }) => id === selected);
   if (line === undefined) return undefined;
   const top = line.y + (line.height - plan.cellHeight) / 2;

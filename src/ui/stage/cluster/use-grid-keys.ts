@@ -42,6 +42,7 @@ export function useGridKeys(
     wantsFocus.current = false;
   });
   const stopsOf = ({ id, kind }: GridLine): readonly number[] => {
+    if (kind === 'rest') return [NAME_COLUMN];
     if (kind !== 'row') return [FOLD_COLUMN, NAME_COLUMN];
     const cells = gridRow(store.getState(), id)?.cells.filter(({ state }) => state !== 'deleted') ?? [];
     return [

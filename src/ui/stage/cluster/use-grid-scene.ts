@@ -38,11 +38,12 @@ function useGridFrame(size: Size, isEmbedded: boolean, topics: readonly GridTopi
   const brokers = usePlayground(gridBrokers);
   const sides = usePlayground((state) => networkFaults(state).sides);
   const hasStrip = useHasStrip(usePlayground(selectedRow));
+  const isLoaded = usePlayground(({ view }) => view.run.hardware !== undefined);
   const nameLength = Math.max(0, ...topics.map(({ keys }) => keys.at(-1)?.length ?? 0));
   return useMemo(() => {
     const walls = wallsOf(brokers, sides);
-    return { brokers, walls, frame: gridFrameOf({ size, isEmbedded, brokers, nameLength, hasStrip, walls }) };
-  }, [size, isEmbedded, brokers, sides, nameLength, hasStrip]);
+    return { brokers, walls, frame: gridFrameOf({ size, isEmbedded, brokers, nameLength, hasStrip, isLoaded, walls }) };
+  }, [size, isEmbedded, brokers, sides, nameLength, hasStrip, isLoaded]);
 }
 
 /** The columns follow the row that the story selects, and stay in place when the user selects one. */

@@ -1,5 +1,6 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { clockStartUs } from '../../../app/store/selectors.ts';
+import { figureText } from '../../../projection/load/figure-text.ts';
 import { CHARTED_SECONDS, type LoadPoint } from '../../../projection/load/load-view.ts';
 import { changeLabel } from '../../charts/change-labels.ts';
 import { LineSample } from '../../charts/ChartParts.tsx';
@@ -9,7 +10,7 @@ import { usePage, usePanelStrings, usePlayground } from '../../context/playgroun
 import { clockText } from '../../layout/timeline-layout.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import { AcknowledgmentChart } from './AcknowledgmentChart.tsx';
-import { latencyText, rateText } from './chart-figures.ts';
+import { latencyText } from './chart-figures.ts';
 import '../../theme/load-charts.css';
 
 type Form = 'wide' | 'narrow' | 'phone' | 'embed';
@@ -94,7 +95,7 @@ function ThroughputChart() {
       <LineChart
         label={charts.recordsPerSecond}
         lines={lines}
-        format={rateText}
+        format={figureText}
         shadesShortfall
         labelsMarks
         {...chartProps}
@@ -109,10 +110,10 @@ function Rates({ point }: { readonly point: LoadPoint | undefined }) {
   return (
     <>
       <span>
-        <LineSample look={OFFERED} /> <b>{rateText(point.offeredPerSecond)}</b> {charts.offered}
+        <LineSample look={OFFERED} /> <b>{figureText(point.offeredPerSecond)}</b> {charts.offered}
       </span>{' '}
       <span>
-        <LineSample look={ACKNOWLEDGED} /> <b>{rateText(point.acknowledgedPerSecond)}</b> {charts.acknowledged}
+        <LineSample look={ACKNOWLEDGED} /> <b>{figureText(point.acknowledgedPerSecond)}</b> {charts.acknowledged}
       </span>
     </>
   );
