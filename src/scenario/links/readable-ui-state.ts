@@ -152,6 +152,7 @@ function readSelected(value: string, position: number): unknown {
  */
 function writeWhy(question: WhyQuestion): string | null {
   switch (question.kind) {
+    case 'bottleneck':
     case 'controller':
     case 'quorum':
       return question.kind;
@@ -179,7 +180,7 @@ function writeWhy(question: WhyQuestion): string | null {
 function readWhy(value: string, position: number): unknown {
   const [kind = '', about = '', which] = value.split(':');
   const at = position + kind.length + 1;
-  if (kind === 'controller' || kind === 'quorum')
+  if (kind === 'bottleneck' || kind === 'controller' || kind === 'quorum')
     return value === kind ? { kind } : throwInvalidQuestion(value, position + kind.length);
   if (kind === 'event' || kind === 'logLine' || kind === 'message')
     return { kind, id: readInteger(value.slice(kind.length + 1), at) };

@@ -68,6 +68,7 @@ const why = tagged(
     }),
     controller: object({ kind: oneOf('controller') }),
     quorum: object({ kind: oneOf('quorum') }),
+    bottleneck: object({ kind: oneOf('bottleneck') }),
   },
   'kind',
 );

@@ -67,6 +67,7 @@ const question = variants('a question', 'kind', {
   replica: { key: name, brokerId: number },
   machine: { host: name },
   message: { id: number },
+  bottleneck: {},
   controller: {},
   quorum: {},
   processing: { groupId: name, key: name, offset: number },
