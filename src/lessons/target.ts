@@ -1,5 +1,6 @@
 import { CODEC_NAMES } from '../engine/kernel/codecs.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
+import type { BrokerResource } from '../projection/load/load-view.ts';
 import { brokerById } from '../projection/lookup.ts';
 import { linkSubject, type ReportSubject } from '../projection/story/narration/report-subject.ts';
 import type { View } from '../projection/view.ts';
@@ -21,6 +22,14 @@ export interface ResolvedTarget {
 }
 
 type Resolver = (name: string, view: View) => ResolvedTarget | null;
+
+const CHARTS: readonly string[] = ['throughput', 'latency', 'acknowledgment'];
+const BROKER_GAUGES: readonly string[] = [
+  'networkIn',
+  'networkOut',
+  'disk',
+  'requestThreads',
+] satisfies BrokerResource[];
 
 /** The prefixes of a target, as in `isr:orders-0`. */
 const PARTS: Readonly<Record<string, Resolver>> = {
@@ -64,6 +73,10 @@ const PARTS: Readonly<Record<string, Resolver>> = {
     CODEC_NAMES.some((known) => known === name)
       ? { subjects: [{ kind: 'codec', name }], cards: [{ kind: 'codec', name }] }
       : null,
+  load: partOfMachine('load'),
+  gauge: resolveGauge,
+  chart: (name, view) =>
+    view.load !== null && CHARTS.includes(name) ? { subjects: [{ kind: 'chart', name }], cards: [] } : null,
   'metadata-log': partOfMachine('metadataLog'),
   snapshot: partOfMachine('snapshot'),
   observer: partOfMachine('observer'),
@@ -126,6 +139,19 @@ function hasMachine({ brokers, quorum, producers, consumers }: View, name: strin
 function partOfMachine(kind: ReportSubject['kind']): Resolver {
   return (host, view) =>
     hasMachine(view, host) ? { subjects: [{ kind, host }], cards: [{ kind: 'machine', host }] } : null;
+}
+
+/** Resolves one machine's gauge, as in `disk@b1`, or that gauge of every machine that has one. */
+function resolveGauge(target: string, { load, brokers, producers }: View): ResolvedTarget | null {
+  const [name = '', chosen] = target.split('@');
+  const machines: readonly { readonly host: string }[] =
+    name === 'producerCpu' ? producers : BROKER_GAUGES.includes(name) ? brokers : [];
+  const hosts = machines.map(({ host }) => host).filter((host) => host === (chosen ?? host));
+  if (load === null || hosts.length === 0) return null;
+  return {
+    subjects: [{ kind: 'gauge', name, ...(chosen === undefined ? {} : { host: chosen }) }],
+    cards: hosts.map((host) => ({ kind: 'machine', host })),
+  };
 }
 
 type Partition = View['partitions'][number];

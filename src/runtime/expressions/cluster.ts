@@ -48,6 +48,8 @@ export const CLUSTER_FUNCTIONS = {
     read: ({ view }) => (view.metadata.known ? view.metadata.controllerEpoch : null),
   },
   brokers: { min: 0, max: 0, read: ({ view }) => (view.metadata.known ? view.metadata.liveBrokers : null) },
+  brokerCount: { min: 0, max: 0, read: ({ view }) => view.brokers.length },
+  producerCount: { min: 0, max: 0, read: ({ view }) => view.producers.length },
   isRegistered: {
     min: 1,
     max: 1,
@@ -119,6 +121,19 @@ export const CLUSTER_FUNCTIONS = {
       topic === undefined
         ? view.partitions.length
         : (view.topics.find((one) => one.topic === topic)?.partitionCount ?? null),
+  },
+  leaders: {
+    min: 1,
+    max: 1,
+    read: ({ view }, [topic]) => view.partitions.flatMap((one) => (one.topic === topic ? (one.leader ?? -1) : [])),
+  },
+  replicationFactor: {
+    min: 1,
+    max: 1,
+    read: ({ view }, [topic]) => {
+      const counts = view.partitions.flatMap((one) => (one.topic === topic ? one.replicas.length : []));
+      return counts.length === 0 ? null : Math.min(...counts);
+    },
   },
   unavailable: {
     min: 0,

@@ -3,6 +3,7 @@ import { CLIENT_FUNCTIONS } from './clients.ts';
 import { CLUSTER_FUNCTIONS } from './cluster.ts';
 import { FAILOVER_FUNCTIONS } from './failover.ts';
 import { EVENT_FUNCTIONS } from './events.ts';
+import { LOAD_FUNCTIONS } from './load.ts';
 import { LOG_FILE_FUNCTIONS } from './log-files.ts';
 import { PARTITION_FUNCTIONS } from './partitions.ts';
 import { isList, type Scalar, type Value } from './value.ts';
@@ -33,6 +34,7 @@ const VALUE_FUNCTIONS = {
   },
   min: { min: 2, max: 2, read: (_, [a, b]) => numbers(a, b, Math.min) },
   max: { min: 2, max: 2, read: (_, [a, b]) => numbers(a, b, Math.max) },
+  ceil: { min: 1, max: 1, read: (_, [x]) => (typeof x === 'number' ? Math.ceil(x) : null) },
   round: {
     min: 1,
     max: 2,
@@ -53,6 +55,7 @@ export const FUNCTIONS = {
   ...SHARE_GROUP_FUNCTIONS,
   ...EVENT_FUNCTIONS,
   ...FAILOVER_FUNCTIONS,
+  ...LOAD_FUNCTIONS,
   ...VALUE_FUNCTIONS,
 } satisfies Readonly<Record<string, ExpressionFunction>>;
 

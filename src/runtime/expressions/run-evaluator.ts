@@ -5,6 +5,7 @@ import { BranchView } from '../history/branch-view.ts';
 import { evaluate } from './evaluate.ts';
 import type { EvaluationContext } from './evaluation-context.ts';
 import { expressionOf } from './expression.ts';
+import { PastLoads } from './past-load.ts';
 import type { Value } from './value.ts';
 import { eventsOf } from './events.ts';
 
@@ -14,6 +15,7 @@ export class RunEvaluator {
   readonly openedUs: InstantUs;
   private readonly events: EventsSince;
   private readonly allEvents: EventsSince;
+  private readonly loads: PastLoads;
   private atOpening: EvaluationContext | null = null;
 
   constructor(shown: BranchView, openedUs: InstantUs) {
@@ -21,6 +23,7 @@ export class RunEvaluator {
     this.openedUs = openedUs;
     this.events = new EventsSince(shown, openedUs);
     this.allEvents = new EventsSince(shown, 0);
+    this.loads = new PastLoads(shown);
   }
 
   /** Evaluates the expressions. Pass `view` to reuse an existing projection. */
@@ -45,6 +48,7 @@ export class RunEvaluator {
       openedUs,
       happened: (type) => this.events.of(type, view.nowUs),
       everHappened: (type) => this.allEvents.of(type, view.nowUs),
+      loadAt: (atUs) => this.loads.at(atUs, view.nowUs),
       opening: () => (this.atOpening ??= this.openingEvidence()),
     };
   }
@@ -60,6 +64,7 @@ export class RunEvaluator {
       openedUs: this.openedUs,
       happened: () => [],
       everHappened: (type) => this.allEvents.of(type, this.openedUs),
+      loadAt: (atUs) => this.loads.at(atUs, this.openedUs),
       opening: () => evidence,
     };
     return evidence;
