@@ -33,21 +33,32 @@ export function clicksOf(commands: readonly SharedCommand[]): readonly (readonly
  * values from before them. `isDue` says that the next move's condition has held at some earlier time.
  */
 export function actionsOf(
-  { solution }: Lesson,
+  { solution, run }: Lesson,
   known: readonly LearnerAction[],
   commands: readonly SharedCommand[],
   before: { readonly values: Readonly<Record<string, Value>>; readonly isDue: boolean },
 ): readonly LearnerAction[] {
   const actions: LearnerAction[] = [];
+  const matches = (command: Command, move: Command): boolean =>
+    performs(command, move) || (run.cluster.hardware !== undefined && [command, move].every(setsLoad));
   for (const [i, { atUs, command }] of commands.entries()) {
     const move = solution[countMoves(actions)];
     const same = known[i];
     if (same?.atUs === atUs && includes(command, same.command)) actions.push(same);
-    else if (move === undefined || !performs(command, commandOfMove(move, before.values)))
+    else if (move === undefined || !matches(command, commandOfMove(move, before.values)))
       actions.push({ atUs, command, kind: 'other' });
     else actions.push({ atUs, command, kind: before.isDue || isReady(move, before.values) ? 'move' : 'early' });
   }
   return actions;
+}
+
+/** Returns whether a command is that of the Load slider, on which a learner rarely hits the solution's exact rate. */
+export function setsLoad(command: Command): boolean {
+  return (
+    command.type === 'alterProducer' &&
+    command.configs === undefined &&
+    Object.keys(command.workload ?? {}).join() === 'recordsPerSecond'
+  );
 }
 
 /** A form adds fields that a solution leaves out, a link has no direction, and the learner chooses a message's text. */

@@ -1,5 +1,5 @@
 import type { InstantUs } from '../engine/kernel/units.ts';
-import { countMoves, type LearnerAction } from './actions.ts';
+import { countMoves, setsLoad, type LearnerAction } from './actions.ts';
 import { currentPhase, type OpenLesson } from './open-lesson.ts';
 import { isReady, MAX_SOLUTION_S } from './solution.ts';
 import type { LocalizedText } from '../engine/kernel/language.ts';
@@ -22,8 +22,10 @@ export function deadEndOf(open: OpenLesson, nowUs: InstantUs): DeadEnd | null {
   const { lesson, actions, values, reached, openedUs } = open;
   const last = actions.at(-1);
   if (currentPhase(open) !== 'doing' || open.end !== null || nowUs <= (last?.atUs ?? openedUs)) return null;
-  // Trying other listeners needs no rewind, because the next attempt replaces them.
-  const detours = actions.filter(({ kind, command }) => kind !== 'move' && command.type !== 'configureNetwork');
+  // Trying other listeners or another load needs no rewind, because the next attempt replaces them.
+  const isReplaceable = ({ command }: LearnerAction): boolean =>
+    command.type === 'configureNetwork' || (lesson.run.cluster.hardware !== undefined && setsLoad(command));
+  const detours = actions.filter((action) => action.kind !== 'move' && !isReplaceable(action));
   const reason = lesson.task.deadEnds?.find(({ when }) => values[when] === true) ?? null;
   const deadEnd = { reason, detours, rewindUs: detours[0]?.atUs ?? openedUs };
   // The lesson's explanation is about a wrong action, so a right one that merely came early is kept.

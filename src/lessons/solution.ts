@@ -65,6 +65,23 @@ export function countSolutionMoves(solution: readonly Move[]): number {
   return solution.filter(({ afterMs }, i) => i === 0 || afterMs !== 0).length;
 }
 
+/** Returns the moves that a move's button issues after it, because they belong to its click and have no button. */
+export function joinedMoves(solution: readonly Move[], index: number): readonly Move[] {
+  const later = solution.slice(index + 1);
+  const end = later.findIndex((move) => !joinsClick(move));
+  return end < 0 ? later : later.slice(0, end);
+}
+
+/** Returns whether the button of an earlier move issues this one too. */
+export function isPartOfButton(solution: readonly Move[], index: number): boolean {
+  const first = solution.findLastIndex((move, i) => i <= index && !joinsClick(move));
+  return first < index && solution[first]?.button !== undefined;
+}
+
+function joinsClick({ afterMs, button }: Move): boolean {
+  return afterMs === 0 && button === undefined;
+}
+
 /** Replaces all strings of a value, at any depth. */
 function mapTexts<T>(part: T, replace: (text: string) => string): T {
   if (typeof part === 'string') return replace(part) as T;

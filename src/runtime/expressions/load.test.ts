@@ -56,5 +56,5 @@ test('a gauge or chart is a target only if the run draws it', () => {
   const wrong = ['gauge:disk@producer-1', 'gauge:memory', 'chart:lag'];
   const found = (run: EvaluatedRun) => [...targets, ...wrong].filter((one) => resolveTarget(one, run.view()) !== null);
   expect(found(overloaded)).toEqual(targets);
-  expect(found(open(threeBrokers({})))).toEqual([]);
+  expect(found(open(threeBrokers({ topics: [], producers: [], consumers: [] })))).toEqual([]);
 });

@@ -48,6 +48,11 @@ export const LOAD_FUNCTIONS = {
     0,
     ({ brokers }) => brokers.toSorted((a, b) => b.gauges.networkOut.use - a.gauges.networkOut.use)[0]?.host ?? null,
   ),
+  shareOfBusiest: loadFunction(1, (load, [host]) => {
+    const highest = Math.max(...load.brokers.map(({ gauges }) => gauges.networkOut.use));
+    const use = gaugeOf(load, host, 'networkOut')?.use;
+    return use === undefined || highest === 0 ? null : use / highest;
+  }),
   requestRate: loadFunction(1, ({ brokers }, [host]) => {
     const rates = brokers.find((one) => one.host === host)?.requestsPerSecond;
     return rates === undefined ? null : Math.round(Object.values(rates).reduce((sum, rate) => sum + rate));
@@ -61,7 +66,7 @@ export const LOAD_FUNCTIONS = {
     min: 1,
     max: 1,
     read: ({ view }, [name]) => {
-      const limit = Object.entries(view.run.hardware ?? {}).find(([field]) => field === name)?.[1];
+      const limit: unknown = Object.entries(view.run.hardware ?? {}).find(([field]) => field === name)?.[1];
       return typeof limit === 'number' ? limit : null;
     },
   },

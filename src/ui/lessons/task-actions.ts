@@ -6,7 +6,7 @@ import type { DialogName } from '../../app/store/menus-and-dialogs.ts';
 import { brokerIdOf, controllerHost, quorumIdOf, type Servers } from '../../engine/metadata/hosts.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { OpenLesson } from '../../lessons/open-lesson.ts';
-import { commandOfMove, isReady } from '../../lessons/solution.ts';
+import { commandOfMove, isPartOfButton, isReady, joinedMoves } from '../../lessons/solution.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { focusControl } from '../interactions/focus-control.ts';
 import { SETTINGS } from '../stage/producer/producer-settings.ts';
@@ -92,14 +92,16 @@ export function taskActions(
 ): readonly TaskAction[] {
   const { view, preferences } = playground.store.getState();
   const clients = view.configs.clients.map(({ name }) => name);
-  const buttons = lesson.solution.flatMap((move): readonly TaskAction[] => {
+  const buttons = lesson.solution.flatMap((move, index): readonly TaskAction[] => {
+    if (isPartOfButton(lesson.solution, index)) return [];
     const command = commandOfMove(move, values);
+    const joined = joinedMoves(lesson.solution, index).map((one) => commandOfMove(one, values));
     if (move.button !== undefined)
       return [
         {
           label: move.button[preferences.language],
           isEnabled: isReady(move, values),
-          press: () => perform(playground, command),
+          press: () => perform(playground, command, joined),
         },
       ];
     const isOnCard = (command.type === 'killProcess' || command.type === 'start') && !clients.includes(command.machine);
@@ -112,8 +114,8 @@ export function taskActions(
     .map((first) => buttons.find(({ label, isEnabled }) => label === first.label && isEnabled) ?? first);
 }
 
-/** Issues a command, and opens the group of the consumer that it acts on. */
-function perform(playground: Playground, command: Command): void {
+/** Issues a command with those of the same click, and opens the group of the consumer that it acts on. */
+function perform(playground: Playground, command: Command, joined: readonly Command[]): void {
   const { store } = playground;
   const consumer =
     command.type === 'addConsumer' || command.type === 'addShareConsumer'
@@ -121,5 +123,5 @@ function perform(playground: Playground, command: Command): void {
       : store.getState().view.consumers.find(({ host }) => subjectsOf(command).includes(host));
   const chosenGroup = consumer?.group ?? null;
   if (chosenGroup !== null) setUiState(store, { chosenGroup });
-  sendCommands(playground, [command]);
+  sendCommands(playground, [command, ...joined]);
 }

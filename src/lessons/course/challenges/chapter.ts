@@ -1,4 +1,5 @@
 import type { Chapter } from '../../format/lesson.ts';
+import { loadChallenge } from '../load/challenge.ts';
 import { breakingClients } from './breaking-clients.ts';
 import { breakingReplication } from './breaking-replication.ts';
 import { firstStepsChallenges } from './first-steps.ts';
@@ -14,5 +15,6 @@ export const challenges: Chapter = {
     ...breakingClients,
     ...applicationChallenges,
     ...operationsChallenges,
+    loadChallenge,
   ],
 };

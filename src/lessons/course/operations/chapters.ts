@@ -1,4 +1,5 @@
 import type { Chapter } from '../../format/lesson.ts';
+import { underLoad } from '../load/chapter.ts';
 import { segments } from './segments.ts';
 import { findingAnOffset } from './finding-an-offset.ts';
 import { retentionOvertakes } from './retention-overtakes.ts';
@@ -50,6 +51,7 @@ export const OPERATIONS_CHAPTERS: readonly Chapter[] = [
     lessons: [newBroker, rollingUpgrade, preferredLeaders, replacingADisk, offsetsTopicUnavailable],
     taskId: 'on-call-under-replicated',
   },
+  underLoad,
   {
     id: 'zones',
     title: { en: 'Racks and zones', ko: '랙(rack)과 가용 영역' },

@@ -69,4 +69,10 @@ export const CORRECT_ANSWERS: Readonly<Record<string, number>> = {
   'share-group': 1,
   'acquisition-lock': 2,
   'delivery-limit': 0,
+  'load-batching': 1,
+  'load-partitions': 0,
+  'load-compression': 2,
+  'load-new-broker': 1,
+  'load-page-cache': 0,
+  'load-quota': 2,
 };
