@@ -12,7 +12,7 @@ export interface CarriedBatches {
 }
 
 /** Returns the batches in a Produce request, or in the response to a Fetch of topics or to a ShareFetch. */
-export function batchesIn(world: World, { message }: Packet): readonly CarriedBatches[] {
+export function batchesIn(world: World, { message }: Pick<Packet, 'message'>): readonly CarriedBatches[] {
   const carried = (topic: string, partition: number, batches: readonly Uint8Array[] | null): CarriedBatches[] => {
     const bytes = (batches ?? []).reduce((sum, { length }) => sum + length, 0);
     return batches === null || bytes === 0 ? [] : [{ topic, partition, batches, bytes }];

@@ -1,5 +1,5 @@
 import type { Hardware } from '../../engine/kernel/hardware.ts';
-import type { HostName } from '../../engine/kernel/units.ts';
+import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
 import type { Bottleneck } from './bottleneck.ts';
 import {
   BROKER_RESOURCES,
@@ -24,6 +24,8 @@ export type Arithmetic =
       readonly side: 'networkIn' | 'networkOut';
       readonly parts: readonly GaugePart[];
     })
+  /** A reassignment takes this part of one broker's card. */
+  | (CardUse & { readonly kind: 'move'; readonly brokerId: BrokerId })
   | {
       readonly kind: 'requests';
       readonly use: number;
@@ -70,6 +72,10 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
     case 'networkOut': {
       const { use, parts } = meanGauge(brokers, limit);
       const card = { use, capacityBytesPerSecond: hardware.networkBytesPerSecond ?? 0 };
+      const [move] = brokers
+        .map(({ brokerId, gauges }) => ({ brokerId, use: useOfPart(gauges[limit].parts, 'move') }))
+        .toSorted((a, b) => b.use - a.use);
+      if (move !== undefined && move.use > 0) return { kind: 'move', ...card, ...move };
       const copies = limit === 'networkOut' ? copiesOf(figures, hosts, parts) : null;
       if (copies === null) return { kind: 'card', side: limit, parts, ...card };
       const eachBytesPerSecond = copies.eachUse * card.capacityBytesPerSecond;
@@ -133,7 +139,7 @@ function meanGauge(brokers: readonly BrokerLoadView[], resource: BrokerResource)
   return { use: sum(parts.map(({ use }) => use)), parts };
 }
 
-/** A follower and a reader get the same bytes, but within three seconds one may be a batch ahead. */
+/** A follower and a reader get the same bytes, but within three seconds one may be some batches ahead. */
 const MAX_IMBALANCE = 1.8;
 
 /** Counts the copies that leaders send of each record, or returns null unless they all get about the same. */
@@ -150,10 +156,12 @@ function copiesOf({ links, brokers, consumers }: LoadFigures, hosts: readonly Ho
   const [followers, readers] = [useOfPart(parts, 'followers'), useOfPart(parts, 'consumers')];
   const ratio = followerCount === 0 || readerCount === 0 ? 1 : followers / followerCount / (readers / readerCount);
   const isReplaying = consumers.some(({ isHeldBack, bytesPerSecond }) => isHeldBack && bytesPerSecond > 0);
-  const isEven = !isReplaying && useOfPart(parts, 'move') === 0 && ratio < MAX_IMBALANCE && ratio > 1 / MAX_IMBALANCE;
+  const isEven = !isReplaying && ratio < MAX_IMBALANCE && ratio > 1 / MAX_IMBALANCE;
   const count = followerCount + readerCount;
   return isEven && count > 1 ? { followerCount, readerCount, eachUse: (followers + readers) / count } : null;
 }
+
+const UNBATCHED = 1.05;
 
 function requestsOf(brokers: readonly BrokerLoadView[], recordsPerRequest: number | null): Arithmetic {
   const mean = (valueOf: (broker: BrokerLoadView) => number): number =>
@@ -169,7 +177,10 @@ function requestsOf(brokers: readonly BrokerLoadView[], recordsPerRequest: numbe
     threadCount,
     requestsPerSecond,
     requestMs: requestsPerSecond === 0 ? 0 : (use * threadCount * 1000) / requestsPerSecond,
-    fetchesPerRecord: recordsPerRequest === 1 && produces > 0 ? Math.round(fetches / produces) : null,
+    fetchesPerRecord:
+      recordsPerRequest !== null && recordsPerRequest < UNBATCHED && produces > 0
+        ? Math.round(fetches / produces)
+        : null,
   };
 }
 

@@ -16,6 +16,7 @@ export interface MeasuredInterval {
   readonly load: LoadMeasurement;
   readonly traffic: Traffic;
   readonly seconds: number;
+  readonly cardBytesPerSecond: number;
 }
 
 /** Returns what the machines and the links did during an interval. */
@@ -40,7 +41,7 @@ export function machineFigures(
 }
 
 function brokerFigures(
-  { load, traffic }: MeasuredInterval,
+  { load, traffic, seconds, cardBytesPerSecond }: MeasuredInterval,
   { host, brokerId, shares, threadCount }: BrokerLoad,
 ): BrokerLoadView {
   const links = [...traffic.links.values()];
@@ -54,6 +55,8 @@ function brokerFigures(
     }),
     { kind: 'other', weight: allBytes - bytesOf(carried) },
   ];
+  // A faster card is done with a message before its sender is, so its busy time would not match the links.
+  const receivedUse = Math.min(1, Math.max(0, traffic.receivedBytes.get(host) ?? 0) / seconds / cardBytesPerSecond);
   const perSecond = (perUs: number): number => perUs * 1_000_000;
   const { produces, followerFetches, consumerFetches, requests } = shares;
   return {
@@ -61,7 +64,7 @@ function brokerFigures(
     brokerId,
     threadCount,
     gauges: {
-      networkIn: divided(useOf(load, host, 'networkIn'), cardParts(incoming, traffic.receivedBytes.get(host))),
+      networkIn: divided(receivedUse, cardParts(incoming, traffic.receivedBytes.get(host))),
       networkOut: divided(useOf(load, host, 'networkOut'), cardParts(outgoing, traffic.sentBytes.get(host))),
       disk: divided(useOf(load, host, 'disk'), [
         { kind: 'writing', weight: shares.diskWriteUs },
@@ -87,7 +90,7 @@ interface Weight {
   readonly peers?: readonly HostName[];
 }
 
-/** The busy time is exact, while a message counts whole in the interval in which it leaves. So messages only divide it. */
+/** Divides a resource's use among its parts, in proportion to their weights. */
 function divided(use: number, weights: readonly Weight[]): GaugeView {
   const present = use === 0 ? [] : weights.filter(({ weight }) => weight > 0);
   const total = present.reduce((sum, { weight }) => sum + weight, 0);
@@ -105,8 +108,8 @@ function producerFigures({ load, traffic }: MeasuredInterval, producer: Producer
     offeredPerSecond,
     acknowledgedPerSecond,
     failedPerSecond,
-    bytesPerRecord: recordCount === 0 ? null : bytesOf(links) / recordCount,
-    recordsPerRequest: recordCount === 0 ? null : recordCount / (traffic.produceCounts.get(host) ?? 1),
+    bytesPerRecord: recordCount <= 0 ? null : bytesOf(links) / recordCount,
+    recordsPerRequest: recordCount <= 0 ? null : recordCount / (traffic.produceCounts.get(host) ?? 1),
     cpuUse: useOf(load, host, 'producerCpu'),
     bufferWaitShare,
     bufferUse: producer.bufferUse,

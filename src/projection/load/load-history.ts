@@ -32,12 +32,13 @@ import {
   type RequestTimer,
 } from './request-timer.ts';
 import { NO_BOTTLENECK, steadied, type SteadyBottleneck } from './steady-bottleneck.ts';
-import { countTraffic, newTraffic, totalTraffic, type Traffic } from './traffic.ts';
+import { countTraffic, newTraffic, totalTraffic, trafficInProgress, type Traffic } from './traffic.ts';
 
 /** What was observed during one second, and the state at its end. */
 interface Second {
   readonly sample: LoadSample;
   readonly traffic: Traffic;
+  readonly inProgress: Traffic;
   readonly acknowledged: readonly AcknowledgedRequest[];
   readonly timer: RequestTimer;
   readonly steady: SteadyBottleneck;
@@ -70,7 +71,17 @@ export class LoadHistory {
     if (world.profile.machine.hardware === null) return null;
     const point = { atUs: world.nowUs, offeredPerSecond: 0, acknowledgedPerSecond: 0, latencyMs: null };
     const [sample, timer] = [sampleLoad(world), newRequestTimer(world)];
-    return new LoadHistory([{ sample, traffic: newTraffic(), acknowledged: [], timer, steady: NO_BOTTLENECK, point }]);
+    return new LoadHistory([
+      {
+        sample,
+        traffic: newTraffic(),
+        inProgress: trafficInProgress(world),
+        acknowledged: [],
+        timer,
+        steady: NO_BOTTLENECK,
+        point,
+      },
+    ]);
   }
 
   /** Returns the history of a branch that starts at `atUs`. It replays the second in progress. */
@@ -88,10 +99,11 @@ export class LoadHistory {
   /** Observes the packets of one step. */
   sent(world: World, packets: readonly Packet[]): void {
     for (const packet of packets) {
+      if (packet.message === null) continue;
       const times = timesOfResponse(this.timer, world, packet);
       // A response is written once it is complete, unless it has to wait for the disk.
       const diskWaitUs = times.count === 1 ? (packet.writtenUs ?? 0) - (packet.sentUs - times.sendUs) : 0;
-      countTraffic(this.traffic, world, packet, diskWaitUs);
+      countTraffic(this.traffic, world, { ...packet, share: 1, isFromDisk: diskWaitUs > 0 });
       const request = timeProduce(this.timer, world, packet, times);
       if (request !== null) this.acknowledged.push(request);
     }
@@ -121,12 +133,20 @@ export class LoadHistory {
       acknowledgedPerSecond: total('acknowledgedPerSecond'),
       latencyMs: median === null ? null : latencyMsOf(median),
     };
-    // An interval with an action in it mixes two states, and may show a bottleneck that neither has.
-    const isMixed = changesSince(world, endOf(first)).length > 0;
+    // An interval with an action or a closing producer in it mixes two states, and may show a bottleneck that neither has.
+    const isMixed = changesSince(world, endOf(first)).length > 0 || load.producers.some(({ isReplaced }) => isReplaced);
     const steady = isMixed
       ? { ...previous.steady, dissent: [], isStale: true }
       : steadied(previous.steady, findBottleneck(load), load);
-    seconds.push({ sample, traffic, acknowledged, timer: this.timer, steady, point });
+    seconds.push({
+      sample,
+      traffic,
+      inProgress: trafficInProgress(world),
+      acknowledged,
+      timer: this.timer,
+      steady,
+      point,
+    });
     if (seconds.length > MAX_SECONDS * 1.25) seconds.splice(0, seconds.length - MAX_SECONDS);
     this.timer = copyRequestTimer(this.timer, world.nowUs);
     this.traffic = newTraffic();
@@ -140,7 +160,7 @@ export class LoadHistory {
     if (this.shown?.second !== second) {
       const points = this.seconds.slice(Math.max(1, end - CHARTED_SECONDS - 1), end).map(({ point }) => point);
       const figuresUntil = (index: number): LoadFigures =>
-        figuresOf(this.seconds.slice(Math.max(0, index - MEASURED_SECONDS - 1), index));
+        figuresOf(this.seconds.slice(Math.max(0, index - MEASURED_SECONDS - 1), index), world);
       const figures = figuresUntil(end);
       const { isStale, dissent } = second.steady;
       const steadyFigures = isStale
@@ -173,7 +193,7 @@ function sendersOf({ runners }: World): readonly LoadSender[] {
 }
 
 /** Returns the figures from the end of the first second to the end of the last. */
-function figuresOf([start, ...measured]: readonly Second[]): LoadFigures {
+function figuresOf([start, ...measured]: readonly Second[], { profile }: World): LoadFigures {
   const [first, last] = [start, measured.at(-1) ?? start].map((second) => required(second, 'a sample')) as [
     Second,
     Second,
@@ -183,7 +203,15 @@ function figuresOf([start, ...measured]: readonly Second[]): LoadFigures {
     seconds === 0 ? { gauges: [], brokers: [], producers: [], consumers: [] } : measureLoad(first.sample, last.sample);
   return {
     atUs: endOf(last),
-    ...machineFigures({ load, traffic: totalTraffic(measured.map(({ traffic }) => traffic)), seconds }),
+    ...machineFigures({
+      load,
+      cardBytesPerSecond: profile.machine.hardware?.networkBytesPerSecond ?? Infinity,
+      traffic: totalTraffic(
+        measured.map(({ traffic }) => traffic),
+        { start: first.inProgress, end: last.inProgress },
+      ),
+      seconds,
+    }),
     bottleneck: last.steady.shown,
     isSteady: !last.steady.isStale && last.steady.dissent.length === 0,
     acknowledgment: medianAcknowledgment(measured.flatMap(({ acknowledged }) => acknowledged)),

@@ -75,6 +75,9 @@ export interface ProducerSample
   /** Whether a batch waits for a partition that has no running leader. */
   readonly lacksLeader: boolean;
   readonly valueBytes: number;
+  readonly recordsPerSecond: number;
+  /** Until when new configs last kept the application from sending, while it closed its KafkaProducer. */
+  readonly replacedUs: InstantUs;
   /** The part of `buffer.memory` that is in use. */
   readonly bufferUse: number;
 }
@@ -170,6 +173,8 @@ function sampleProducer(
     overdueUs: world.nowUs - createdUs - msToUs(settings.lingerMs),
     lacksLeader: mapEntries(queues).some(([key, batches]) => batches.length > 0 && !leaders.has(key)),
     valueBytes: config.workload.valueBytes,
+    recordsPerSecond: config.workload.recordsPerSecond,
+    replacedUs: producer.successor === null ? (producer.lastReplacement?.end?.atUs ?? -1) : world.nowUs,
     bufferUse: producer.usedBytes / Math.max(1, settings.bufferBytes),
     quota: quotaOf(world, net, 'produce'),
   };

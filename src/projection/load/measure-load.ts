@@ -1,4 +1,4 @@
-import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
+import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { Resource } from '../../engine/world/claim.ts';
 import type {
   BrokerSample,
@@ -43,6 +43,8 @@ interface ClientLoad {
 
 export interface ProducerLoad extends ClientLoad {
   readonly awaitedReplicas: readonly HostName[];
+  /** Whether new configs made it close its KafkaProducer. Its whole rate counts as offered meanwhile. */
+  readonly isReplaced: boolean;
   readonly offeredPerSecond: number;
   readonly acknowledgedPerSecond: number;
   readonly failedPerSecond: number;
@@ -102,7 +104,7 @@ export function measureLoad(before: LoadSample, after: LoadSample): LoadMeasurem
       threadCount: last.threadCount,
       shares: perUs,
     })),
-    producers: producers.map((increase) => producerLoad(increase)),
+    producers: producers.map((increase) => producerLoad(increase, before.atUs)),
     consumers: consumers.map((increase) => consumerLoad(increase)),
   };
 }
@@ -132,7 +134,8 @@ function increases<Sample extends MachineSample<never>>(
   });
 }
 
-function producerLoad({ first, last, perUs }: Increase<ProducerSample>): ProducerLoad {
+function producerLoad({ first, last, perUs }: Increase<ProducerSample>, sinceUs: InstantUs): ProducerLoad {
+  const isReplaced = last.replacedUs > sinceUs;
   const isBlocked = perUs.bufferWaitUs > 1 - KEEPING_UP;
   const isThrottled = perUs.throttledUs >= THROTTLED;
   const isFailing = perUs.failed > (1 - KEEPING_UP) * perUs.offered;
@@ -146,7 +149,11 @@ function producerLoad({ first, last, perUs }: Increase<ProducerSample>): Produce
     quota: last.quota,
     bufferUse: last.bufferUse,
     awaitedReplicas: last.awaitedReplicas,
-    offeredPerSecond: perUs.offered * US_PER_SECOND,
+    isReplaced,
+    offeredPerSecond: Math.max(
+      perUs.offered * US_PER_SECOND,
+      isReplaced ? Math.min(first.recordsPerSecond, last.recordsPerSecond) : 0,
+    ),
     acknowledgedPerSecond: perUs.acknowledged * US_PER_SECOND,
     failedPerSecond: perUs.failed * US_PER_SECOND,
     bufferWaitShare: Math.min(1, perUs.bufferWaitUs),

@@ -1,7 +1,14 @@
 import { listWithAnd, pluralize } from '../../projection/words-en.ts';
 
-const ofBrokers = (ids: readonly number[], areAll: boolean): string =>
-  areAll ? 'every broker’s' : ids.length === 1 ? `broker ${ids[0]}’s` : `brokers ${listWithAnd(ids)}’s`;
+/** Returns a function that names a part of some brokers. */
+const ofBrokers =
+  (part: string) =>
+  (ids: readonly number[], areAll: boolean): string =>
+    areAll
+      ? `every broker’s ${part}`
+      : ids.length === 1
+        ? `broker ${ids[0]}’s ${part}`
+        : `the ${part} of brokers ${listWithAnd(ids)}`;
 
 /** The Cluster level under load. Figures arrive as text, with their units. */
 export const loadEn = {
@@ -40,12 +47,12 @@ export const loadEn = {
 
   /** What is the bottleneck, as the headline names it. */
   limits: {
-    networkIn: (ids: readonly number[], areAll: boolean) => `${ofBrokers(ids, areAll)} network in`,
-    networkOut: (ids: readonly number[], areAll: boolean) => `${ofBrokers(ids, areAll)} network out`,
-    disk: (ids: readonly number[], areAll: boolean) => `${ofBrokers(ids, areAll)} disk`,
-    requestThreads: (ids: readonly number[], areAll: boolean) => `${ofBrokers(ids, areAll)} request threads`,
-    requestHandling: (ids: readonly number[], areAll: boolean) => `${ofBrokers(ids, areAll)} time for each request`,
-    diskWait: (ids: readonly number[], areAll: boolean) => `the wait for ${ofBrokers(ids, areAll)} disk`,
+    networkIn: ofBrokers('network in'),
+    networkOut: ofBrokers('network out'),
+    disk: ofBrokers('disk'),
+    requestThreads: ofBrokers('request threads'),
+    requestHandling: ofBrokers('time for each request'),
+    diskWait: ofBrokers('wait for the disk'),
     followerRoundTrip: () => 'the round trip to followers',
   },
   clientLimits: {
@@ -57,12 +64,13 @@ export const loadEn = {
   noBottleneck: 'No bottleneck',
   arithmetic: {
     copies: (count: number, each: string, capacity: string, isFull: boolean) =>
-      `${count} × ${each} ${isFull ? 'fills' : 'nearly fills'} its ${capacity}.`,
-    card: (used: string, capacity: string) => `it carries ${used} of its ${capacity}.`,
-    move: (used: string, capacity: string) => `moving replicas takes ${used} of its ${capacity}.`,
+      `${count} × ${each} ${isFull ? 'fills' : 'nearly fills'} ${capacity}.`,
+    card: (used: string, capacity: string) => `${used} of ${capacity} are in use.`,
+    move: (used: string, brokerId: number, capacity: string) =>
+      `moving replicas takes ${used} of broker ${brokerId}’s ${capacity}.`,
     requests: (count: string, ms: string, share: string, threadCount: number) =>
       `${count} requests × ${ms} ms take ${share} of each second${threadCount === 1 ? '' : ` on ${threadCount} threads`}.`,
-    disk: (writing: string, reading: string) => `it spends ${writing} of its time writing and ${reading} reading.`,
+    disk: (writing: string, reading: string) => `${writing} of the time goes to writing, and ${reading} to reading.`,
     perRecord: (count: string, ms: string, share: string) =>
       `${count} records × ${ms} ms take ${share} of each second.`,
     wait: (ms: string) => `each request waits ${ms} ms for it.`,
@@ -85,9 +93,10 @@ export const loadEn = {
         ...(readerCount === 0 ? [] : [pluralize(readerCount, 'consumer')]),
       ])}.`,
     networkOut: (followers: string, consumers: string) =>
-      `It sends ${followers} to followers and ${consumers} to consumers.`,
+      `A leader sends ${followers} to followers and ${consumers} to consumers.`,
     networkIn: (producers: string, followers: string) =>
-      `It receives ${producers} from producers, and ${followers} as a follower.`,
+      `A broker receives ${producers} from producers, and ${followers} as a follower.`,
+    move: 'A new replica copies the whole log from its leader, beside the new records.',
     unbatched: (fetchCount: number) =>
       `Without batching, each record costs one Produce${fetchCount === 0 ? '' : ` and ${fetchCount} Fetch request${fetchCount === 1 ? '' : 's'}`}.`,
     requests: 'Each Produce and each Fetch occupies a thread, however little it carries.',

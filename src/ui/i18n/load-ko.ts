@@ -59,7 +59,7 @@ export const loadKo: Widened<typeof loadEn> = {
     copies: (count, each, capacity, isFull) =>
       `${count} × ${each}가 ${capacity}를 ${isFull ? '모두' : '거의'} 채웁니다.`,
     card: (used, capacity) => `${capacity} 중 ${used}를 씁니다.`,
-    move: (used, capacity) => `복제본 이동이 ${capacity} 중 ${used}를 차지합니다.`,
+    move: (used, brokerId, capacity) => `복제본 이동이 브로커 ${brokerId}의 ${capacity} 중 ${used}를 차지합니다.`,
     requests: (count, ms, share, threadCount) =>
       `초당 요청 ${count}개 × ${ms} ms로 ${threadCount === 1 ? '' : `스레드 ${threadCount}개의 `}사용률이 ${share}입니다.`,
     disk: (writing, reading) => `시간의 ${writing}를 쓰기에, ${reading}를 읽기에 씁니다.`,
@@ -84,6 +84,7 @@ export const loadKo: Widened<typeof loadEn> = {
       `리더는 레코드마다 ${[...(followerCount === 0 ? [] : [`팔로워 ${followerCount}개`]), ...(readerCount === 0 ? [] : [`컨슈머 ${readerCount}개`])].join('와 ')}에 보냅니다.`,
     networkOut: (followers, consumers) => `팔로워에 ${followers}, 컨슈머에 ${consumers}를 보냅니다.`,
     networkIn: (producers, followers) => `프로듀서에게서 ${producers}, 팔로워로서 ${followers}를 받습니다.`,
+    move: '새 복제본은 새 레코드와 함께 로그 전체를 리더에게서 복제합니다.',
     unbatched: (fetchCount) =>
       `배치가 없으면 레코드마다 Produce 요청 1개${fetchCount === 0 ? '' : `와 Fetch 요청 ${fetchCount}개`}가 필요합니다.`,
     requests: 'Produce와 Fetch 요청은 담긴 양이 적어도 스레드를 차지합니다.',

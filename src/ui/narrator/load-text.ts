@@ -2,7 +2,7 @@ import type { Hardware } from '../../engine/kernel/hardware.ts';
 import type { Bottleneck } from '../../projection/load/bottleneck.ts';
 import { byteRateText, figureText, percentText } from '../../projection/load/figure-text.ts';
 import { arithmeticOf, busiestGauge, useOfPart, type Arithmetic } from '../../projection/load/finding.ts';
-import type { LoadFigures } from '../../projection/load/load-view.ts';
+import type { GaugePart, LoadFigures } from '../../projection/load/load-view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 
 type Strings = PanelDictionary['load'];
@@ -86,17 +86,18 @@ function explanationOf(
         causes.copies(followerCount, readerCount),
       ];
     }
+    case 'move': {
+      const { brokerId, use, capacityBytesPerSecond: capacity } = facts;
+      return [arithmetic.move(byteRateText(use * capacity), brokerId, byteRateText(capacity)), causes.move];
+    }
     case 'card': {
-      const { parts, use, side, capacityBytesPerSecond } = facts;
-      const rate = (share: number): string => byteRateText(share * capacityBytesPerSecond);
-      const [producers, followers, consumers, move] = (['producers', 'followers', 'consumers', 'move'] as const).map(
-        (kind) => useOfPart(parts, kind),
-      ) as [number, number, number, number];
+      const { parts, use, side, capacityBytesPerSecond: capacity } = facts;
+      const rateOf = (kind: GaugePart['kind']): string => byteRateText(useOfPart(parts, kind) * capacity);
       return [
-        move > 0 ? arithmetic.move(rate(move), rate(1)) : arithmetic.card(rate(use), rate(1)),
+        arithmetic.card(byteRateText(use * capacity), byteRateText(capacity)),
         side === 'networkIn'
-          ? causes.networkIn(rate(producers), rate(followers))
-          : causes.networkOut(rate(followers), rate(consumers)),
+          ? causes.networkIn(rateOf('producers'), rateOf('followers'))
+          : causes.networkOut(rateOf('followers'), rateOf('consumers')),
       ];
     }
     case 'requests': {

@@ -214,7 +214,7 @@ function loadedHeightsOf(
   const gap = 8 + (columnCount < brokers.length ? SCROLLBAR : 0);
   // A phone has the groups, the machines' menu and the legend below the chart.
   const below = CHARTS_HEIGHTS[form] + (form === 'phone' ? 130 : 6);
-  const rowsHeight = form === 'phone' ? 160 : MIN_ROWS_HEIGHT + 20;
+  const rowsHeight = form === 'phone' ? 160 : MIN_ROWS_HEIGHT;
   const height = Math.max(size.height, rowsTop + rowsHeight + GAUGES_HEIGHTS[form] + gap + below);
   const stripY = height - below;
   const bottom = stripY - gap;
