@@ -110,7 +110,7 @@ async function workerBytes(browser: Browser): Promise<number> {
   return [...(await workerHeaps(browser)).values()].reduce((sum, bytes) => sum + bytes, 0);
 }
 
-/** Plays and pauses again, because only a paused clock shows milliseconds. */
+/** Plays and pauses again, because only a paused timeline tells the exact time. */
 async function playFor(page: Page, lengthMs: number) {
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   const played = await page.locator('.transport .play').evaluate(async (button: HTMLElement, ms) => {
@@ -121,14 +121,14 @@ async function playFor(page: Page, lengthMs: number) {
     button.click();
     return { frameCount, wallSeconds: (performance.now() - fromMs) / 1000 };
   }, lengthMs);
-  return { ...played, endSeconds: await settledClockSeconds(page) };
+  return { ...played, endSeconds: await settledSeconds(page) };
 }
 
-async function settledClockSeconds(page: Page): Promise<number> {
-  const clock = page.locator('.timeline .clock');
-  const text = await clock.innerText();
+/** The page can still be drawing what the machines did before the pause. */
+async function settledSeconds(page: Page): Promise<number> {
+  const read = async (): Promise<number> => Number(await page.locator('.scrubber').getAttribute('aria-valuenow'));
+  await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+  const atMs = await read();
   await page.waitForTimeout(700);
-  if (!text.includes('.') || text !== (await clock.innerText())) return settledClockSeconds(page);
-  const [minutes, seconds] = text.split(':');
-  return Number(minutes) * 60 + Number(seconds);
+  return atMs === (await read()) ? atMs / 1000 : settledSeconds(page);
 }
