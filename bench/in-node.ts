@@ -10,6 +10,7 @@ import { measureScale } from './scale.ts';
 import { measureSearch } from './search.ts';
 import { measureSeek } from './seek.ts';
 import { measureControlPlanes } from './control-planes.ts';
+import { measureLoadedHistory } from './loaded-history.ts';
 import { measureHardware } from './hardware.ts';
 
 /**
@@ -27,6 +28,7 @@ const MEASUREMENTS: Readonly<
   'watched-kafka': (print) => [measureWithProjection('kafka', print)],
   'control-planes': measureControlPlanes,
   hardware: measureHardware,
+  'loaded-history': measureLoadedHistory,
   search: measureSearch,
   memory: measureMemory,
   clients: measureClients,

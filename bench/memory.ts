@@ -36,7 +36,7 @@ export function measureMemory(print: (text: string) => void): Measurement[] {
 }
 
 /** Includes array buffers, because arena bytes are outside the JavaScript heap. */
-function heapMegabytes(): number {
+export function heapMegabytes(): number {
   globalThis.gc?.();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return (heapUsed + arrayBuffers) / 1e6;

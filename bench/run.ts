@@ -72,7 +72,10 @@ async function main(options: readonly string[]): Promise<number> {
   }
   if (isSelected('--log')) lines.push(...(await measureStorageInBrowser(print)));
   if (options.includes('--first-screen')) lines.push(...(await measureFirstScreen()));
-  if (options.includes('--under-load')) lines.push(...(await measureUnderLoad()));
+  if (options.includes('--under-load')) {
+    await buildForNode();
+    lines.push(...measureInNode('loaded-history', print), ...(await measureUnderLoad()));
+  }
   if (options.includes('--gif')) lines.push(...(await measureGif()));
   if (options.includes('--teaching')) lines.push(...(await measureTeaching()));
   if (options.includes('--on-call')) lines.push(...(await measureOnCall()));

@@ -15,7 +15,6 @@ import { workerHeaps } from './worker-heaps.ts';
 const WARM_UP_MS = 6000;
 const WATCHED_MS = 10_000;
 const LESSON_OPENS_MS = 75_000;
-const LESSON_SECONDS = 15 * 60;
 
 export interface LoadedRun {
   readonly name: string;
@@ -28,7 +27,7 @@ export function measureUnderLoad(): Promise<Measurement[]> {
     const lines: Measurement[] = [];
     for (const run of loadedRuns())
       lines.push(...(await inBrowser(executablePath, (browser) => watchRun(browser, url, run))));
-    return [...lines, ...(await inBrowser(executablePath, (browser) => playWholeLesson(browser, url)))];
+    return lines;
   });
 }
 
@@ -77,25 +76,6 @@ export async function watchRun(browser: Browser, url: string, { name, link }: Lo
     { name: `${name}: virtual seconds a second`, value: seconds / wallSeconds, unit: '' },
     { name: `${name}: frames a second`, value: frameCount / wallSeconds, unit: '' },
   ];
-}
-
-/** Plays the heaviest lesson for 15 virtual minutes at up to 10×. It times out if the memory limit pauses the run. */
-export async function playWholeLesson(browser: Browser, url: string): Promise<Measurement[]> {
-  const page = await openDrawn(browser, url + linkTo(heaviestLessonScenario(), 10_000, 'cluster'));
-  await page.locator('.timing-menu').click();
-  await page.getByRole('menuitemradio', { name: '10×', exact: true }).click();
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  const lines: Measurement[] = [];
-  for (let seconds = LESSON_SECONDS / 3; seconds <= LESSON_SECONDS; seconds += LESSON_SECONDS / 3) {
-    await page.waitForFunction(
-      (leastMs) => Number(document.querySelector('.scrubber')?.getAttribute('aria-valuenow')) >= leastMs,
-      seconds * 1000,
-      { timeout: 600_000, polling: 500 },
-    );
-    const value = (await workerBytes(browser)) / 1e6;
-    lines.push({ name: `lesson: Workers' memory after ${seconds / 60} minutes`, value, unit: 'MB' });
-  }
-  return lines;
 }
 
 async function openDrawn(browser: Browser, address: string): Promise<Page> {

@@ -21,7 +21,8 @@ export function watchMemoryBudget(store: PlaygroundStore, session: Pick<Session,
   });
 }
 
-function writtenBytes({ brokers }: View): number {
+/** Returns the bytes that the brokers have written, which depend only on the run and not on the browser. */
+export function writtenBytes({ brokers }: View): number {
   return brokers.reduce(
     (sum, { disk: { counters, dirtyBytes, flushedBytes } }) =>
       sum + dirtyBytes + Math.max(flushedBytes, counters.flushedBytes + counters.writtenBackBytes),
