@@ -138,7 +138,7 @@ export function offeredActions(page: LearnerPage, screen: Screen): readonly Acti
     ...diskActions(page),
     ...producerActions(page),
     ...controllersActions(page),
-    ...loadActions(playground),
+    ...loadActions(page),
     { id: 'rewind', perform: (prng) => session.advance(-prng.below(15_000)) },
   ];
 }

@@ -7,7 +7,7 @@ import { createFrameLoop } from '../../ui/context/frame-loop.ts';
 import { PageContext, StringsProvider } from '../../ui/context/playground-context.tsx';
 import { loadStrings } from '../../ui/i18n/dictionary.ts';
 import { ClusterHealthStatus } from '../../ui/narrator/ClusterHealthStatus.tsx';
-import { Narrator, WithCloseUpReports } from '../../ui/narrator/Narrator.tsx';
+import { Narrator, WithCloseUpReports, WithLoadReports } from '../../ui/narrator/Narrator.tsx';
 import { Stage } from '../../ui/stage/frame/Stage.tsx';
 import type { LearnerSession } from './learner-session.ts';
 import { installVirtualTimers } from './virtual-timers.ts';
@@ -27,6 +27,7 @@ const lazyChunks = [
   ProducerStage,
   ControllersStage,
   WithCloseUpReports,
+  WithLoadReports,
   ...Object.values(shareParts),
 ];
 await Promise.all([loadStrings('en'), loadStrings('ko'), ...lazyChunks.map((chunk) => chunk.load())]);

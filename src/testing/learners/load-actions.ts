@@ -1,9 +1,9 @@
-import type { Playground } from '../../app/playground.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { addBroker, addGroup, addProducer } from '../../ui/menus/additions.ts';
 import { addPartition } from '../../ui/menus/topic-commands.ts';
 import { sendCommands } from '../../ui/menus/use-send.ts';
 import type { Action } from './actions.ts';
+import type { LearnerPage } from './learner-page.test-support.tsx';
 import { pick, type Prng } from '../../simulation/prng.ts';
 
 /** The weights that are added to `ACTION_WEIGHTS` in a run with hardware. */
@@ -14,7 +14,6 @@ export const LOAD_ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^load add /, 50],
 ];
 
-const RATES = [1, 3, 10, 30, 60, 60, 120, 240, 400];
 const CONFIGS = {
   'batch.size': ['0', '4096', '16384', '16384'],
   'compression.type': ['none', 'gzip', 'snappy', 'lz4', 'zstd'],
@@ -22,7 +21,7 @@ const CONFIGS = {
 const QUOTAS = [null, 500, 2000, 10_000, 50_000];
 
 /** Returns the controls of a run with hardware: the slider, the producers' settings, quotas and additions. */
-export function loadActions(playground: Playground): readonly Action[] {
+export function loadActions({ playground, container }: LearnerPage): readonly Action[] {
   const state = playground.store.getState();
   const { load, producers, consumers } = state.view;
   if (load === null) return [];
@@ -33,14 +32,17 @@ export function loadActions(playground: Playground): readonly Action[] {
   const quota = (clientId: string, field: 'producerByteRate' | 'consumerByteRate'): Action =>
     issuing(`quota ${clientId}`, (prng) => ({ type: 'alterClientQuotas', clientId, [field]: pick(prng, QUOTAS) }));
   return [
+    ...[...container.querySelectorAll<HTMLInputElement>('.load-slider input')].map((slider, i): Action => ({
+      id: `load slider ${i + 1}`,
+      perform: (prng) =>
+        dragSlider(
+          slider,
+          [0, 1, 2].map(() => prng.below(Number(slider.max) + 1)),
+        ),
+    })),
     ...producers
       .filter(({ process }) => process === 'running')
       .flatMap(({ host: client, topic }) => [
-        issuing(`slider ${client}`, (prng) => ({
-          type: 'alterProducer',
-          client,
-          workload: { recordsPerSecond: pick(prng, RATES) },
-        })),
         ...Object.entries(CONFIGS).map(([name, values]) =>
           issuing(`${name} ${client}`, (prng) => ({
             type: 'alterProducer',
@@ -56,4 +58,16 @@ export function loadActions(playground: Playground): readonly Action[] {
     { id: 'load add producer', perform: () => addProducer(playground) },
     { id: 'load add broker', perform: () => addBroker(playground) },
   ];
+}
+
+/** Drags a slider over some of its steps, and releases it at the last. */
+export function dragSlider(slider: HTMLInputElement, steps: readonly number[]): void {
+  const fire = (type: string): boolean => slider.dispatchEvent(new Event(type, { bubbles: true }));
+  fire('pointerdown');
+  for (const step of steps) {
+    // React ignores a value that is set through the element itself.
+    Reflect.set(HTMLInputElement.prototype, 'value', String(step), slider);
+    fire('input');
+  }
+  fire('pointerup');
 }

@@ -46,6 +46,16 @@ test('commits only the value at which the slider stops', () => {
   expect(entry).toEqual([30]);
 });
 
+test('commits nothing while the pointer holds it', () => {
+  const { submitted, fire, moveTo } = slider();
+  fire('pointerdown');
+  moveTo(1);
+  rest();
+  moveTo(2);
+  fire('pointerup');
+  expect(submitted).toEqual([20]);
+});
+
 test.each(['focusout', 'pointerup'])('commits a pending value once on %s', (leaving) => {
   const { submitted: entry, fire, moveTo } = slider();
   moveTo(2);

@@ -30,6 +30,7 @@ await Promise.all([
   DiskStage.load(),
   ControllersStage.load(),
   import('../narrator/WithCloseUpReports.tsx'),
+  import('../narrator/WithLoadReports.tsx'),
   ScriptPanel.load(),
 ]);
 // happy-dom has null here, where a browser without Web Locks has nothing.

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { expect, onTestFinished } from 'vitest';
 import { setUiState } from '../../../app/store/playground-store.ts';
 import { required } from '../../../engine/kernel/assert.ts';
@@ -8,8 +9,13 @@ import { LearnerPage } from '../../../testing/learners/learner-page.test-support
 import { LearnerSession } from '../../../testing/learners/learner-session.ts';
 
 /** Opens Cluster on a real run, by default with two topics on four brokers. */
-export async function openCluster(mode: ClusterMode = 'kraft', cluster: ClusterName = 'spread') {
-  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown));
+export async function openCluster(
+  mode: ClusterMode = 'kraft',
+  cluster: ClusterName = 'spread',
+  views?: ReactNode,
+  width?: number,
+) {
+  const page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), views, width);
   onTestFinished(() => page.close());
   const { container, session, playground } = page;
   const all = (selector: string): HTMLElement[] => [...container.querySelectorAll<HTMLElement>(selector)];

@@ -211,9 +211,9 @@ function loadedHeightsOf(
   const top = form === 'phone' ? 96 + FAULTS : clients === 'menus' ? 42 : FAULTS / 2;
   const columnsTop = top + (brokers.some(({ rack }) => rack !== null) ? ZONE_HEAD : 0);
   const rowsTop = columnsTop + (form === 'phone' ? 50 : heads === 'full' ? 62 : 32);
-  const gap = 8 + (columnCount < brokers.length ? SCROLLBAR : 0);
+  const gap = 6 + (columnCount < brokers.length ? SCROLLBAR : 0);
   // A phone has the groups, the machines' menu and the legend below the chart.
-  const below = CHARTS_HEIGHTS[form] + (form === 'phone' ? 130 : 6);
+  const below = CHARTS_HEIGHTS[form] + (form === 'phone' ? 130 : 4);
   const rowsHeight = form === 'phone' ? 160 : MIN_ROWS_HEIGHT;
   const height = Math.max(size.height, rowsTop + rowsHeight + GAUGES_HEIGHTS[form] + gap + below);
   const stripY = height - below;

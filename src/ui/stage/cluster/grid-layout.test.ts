@@ -22,6 +22,7 @@ test('columns and lines stay inside the grid without overlap, and every row can 
       isEmbedded: oneIn(prng, 4),
       nameLength: 8 + prng.below(30),
       hasStrip: true,
+      isLoaded: seed % 2 === 1,
       walls: [],
     };
     const frame = gridFrameOf(input);
@@ -44,7 +45,9 @@ test('columns and lines stay inside the grid without overlap, and every row can 
       `seed ${seed}`,
     ).toContain(selected);
     for (const [i, { y, height }] of lines.entries())
-      expect(y + height, `seed ${seed}`).toBeLessThanOrEqual(lines[i + 1]?.y ?? bottomOf(frame.grid));
+      expect(y + height, `seed ${seed}`).toBeLessThanOrEqual(lines[i + 1]?.y ?? frame.rowsBottom);
+    expect(bottomOf(frame.grid), `seed ${seed}`).toBeLessThan((frame.load?.charts ?? frame.strip).y);
+    expect(bottomOf(frame.load?.charts ?? frame.strip), `seed ${seed}`).toBeLessThanOrEqual(frame.height);
   }
 });
 
@@ -57,6 +60,18 @@ test.each([
 ])('at %i px, %i brokers have their clients as %s and their cells as %s', (width, count, clients, cells) => {
   const input = { size: { width, height: 450 }, isEmbedded: false, nameLength: 10, hasStrip: true, walls: [] };
   expect(gridFrameOf({ ...input, brokers: brokersOf(count) })).toMatchObject({ clients, cells });
+});
+
+test.each([
+  [3, 450, 'open row row row'],
+  [12, 450, 'open row rest'],
+  [6, 700, 'open row row row row row row'],
+])('under load, %i partitions on a stage of %i px have the lines %s', (count, height, kinds) => {
+  const input = { size: { width: 1366, height }, isEmbedded: false, nameLength: 10, hasStrip: true, walls: [] };
+  const frame = gridFrameOf({ ...input, brokers: brokersOf(4), isLoaded: true });
+  const topics = [{ topic: 't', keys: Array.from({ length: count }, (_, i) => `t-${i}`) }];
+  const plan = linePlanOf(frame, { topics, selected: 't-2', folded: [], preferred: 't' });
+  expect([plan.lines.map(({ kind }) => kind).join(' '), plan.maxScroll]).toEqual([kinds, 0]);
 });
 
 test('a split has a wall only if each side is in one piece', () => {

@@ -51,7 +51,7 @@ export function hasRoomForRates({ laneGap }: LinePlan): boolean {
 /** Under load, a topic with more partitions than this may show only the selected one. */
 const MAX_LOADED_ROWS = 3;
 /** The room for the selected row's links: with their labels, and without. */
-const LINKS = { labelled: 50, bare: 22 };
+const LINKS = { labelled: 50, bare: 20 };
 
 export function linePlanOf(frame: GridFrame, input: LinesInput): LinePlan {
   const plan = planOf(frame, input, LINKS.labelled);
@@ -80,7 +80,7 @@ function planOf(frame: GridFrame, { topics, selected, folded, preferred }: Lines
   const isPhone = frame.form === 'phone';
   const hasLabels = frame.cells !== 'icons';
   // An embed's statuses have one line, so its rows can be lower.
-  const minLabelled = frame.form === 'embed' ? 26 : 31;
+  const minLabelled = frame.form === 'embed' ? 26 : linksHeight === LINKS.bare ? 29 : 31;
   const [minPitch, maxPitch] = isPhone ? [40, 44] : hasLabels ? [minLabelled, 35] : [25, 35];
   const extra = hasLabels ? linksHeight : isPhone ? 0 : 14;
   const heights = { open: isPhone ? 30 : hasLabels ? 23 : 31, folded: isPhone ? 40 : minLabelled };
