@@ -33,6 +33,8 @@ export interface ReplicaDiskView {
   readonly config: { readonly segmentBytes: number; readonly isCompacted: boolean } | null;
   /** The batches that are not completely on the disk, or null if there are none. */
   readonly dirty: OffsetRange | null;
+  /** The size of the machine's page cache. This is omitted if it has no limit. */
+  readonly pageCache?: { readonly limitBytes: number; readonly isFull: boolean };
   readonly checkpoints: readonly CheckpointView[];
   readonly changes: DiskChanges;
   readonly opened: OpenedBatch | null;

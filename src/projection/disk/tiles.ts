@@ -154,6 +154,11 @@ function preferredCuts(source: Source): readonly number[] {
       indexOfPosition(batches, from * PAGE_BYTES + 1) - 1,
       indexOfPosition(batches, to * PAGE_BYTES),
     ]),
+    // It is not completely cold either, and would make a whole evicted range look partly cached.
+    ...status.coldPages.flatMap(({ from, to }) => [
+      to * PAGE_BYTES < status.dataEnd ? indexOfPosition(batches, to * PAGE_BYTES + 1) - 1 : 0,
+      indexOfPosition(batches, from * PAGE_BYTES),
+    ]),
   ];
 }
 

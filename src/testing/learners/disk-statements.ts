@@ -36,6 +36,8 @@ function isDurable(files: DiskOracle, offset: number): boolean {
 
 /** The sentences and labels of Disk. */
 export const DISK_STATEMENTS: readonly Statement<DiskOracle>[] = [
+  [/The page cache is full, so old records are evicted/g, ({ disk }) => disk.counters.evictedBytes > 0],
+  [/reads old records from its disk/g, ({ disk }) => disk.counters.deviceReadBytes > 0],
   [
     /\|(?:H|Own h)igh watermark (\d+)\|/g,
     ({ oracle, key, brokerId }, offset) => oracle.replica(key, brokerId)?.log.highWatermark === Number(offset),

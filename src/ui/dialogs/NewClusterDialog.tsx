@@ -116,12 +116,14 @@ export function NewClusterDialog() {
         {count('partitions')}
         {count('replicationFactor')}
         {count('minIsr')}
-        <ChoiceField
-          label={strings.fields.acks}
-          value={settings.acks}
-          options={['0', '1', 'all'] as const}
-          onChange={(acks) => set({ acks })}
-        />
+        <div className="two-columns">
+          <ChoiceField
+            label={strings.fields.acks}
+            value={settings.acks}
+            options={['0', '1', 'all'] as const}
+            onChange={(acks) => set({ acks })}
+          />
+        </div>
         {count('consumers')}
         <SpeedFields settings={settings} onChange={set} />
       </div>

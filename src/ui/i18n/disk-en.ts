@@ -27,6 +27,8 @@ export const diskEn = {
   cache: {
     name: 'Page cache',
     note: 'OS memory. Survives a kill, not a power cut.',
+    limited: (size: string) => `${size} of OS memory, for all partitions.`,
+    full: (size: string) => `Full at ${size}. Evicts the least recently used.`,
     empty: 'Empty',
     cold: 'Not read since the machine started',
     uncached: 'Not in the page cache',
@@ -63,6 +65,7 @@ export const diskEn = {
     corrupt: 'corrupt',
     empty: 'empty',
     thinned: 'some removed',
+    notCached: 'not cached',
     partlyCached: 'partly',
     describe: ({ offsets, batchCount, isOnDisk, cached, damage }: Tile) =>
       [
@@ -74,6 +77,7 @@ export const diskEn = {
   dirty: (bytes: number) => `Dirty pages: ${exactSize(bytes)}`,
   transfers: {
     countdown: (seconds: number) => `Write-back in ${seconds} s`,
+    atLatest: (seconds: number) => `Write-back within ${seconds} s`,
     writing: 'Being written',
     stuck: 'The disk has failed',
     writeBack: 'Write-back',

@@ -21,6 +21,8 @@ export const diskKo: Widened<typeof diskEn> = {
   cache: {
     name: '페이지 캐시',
     note: 'OS 메모리. 강제 종료에는 남고 정전에는 사라집니다.',
+    limited: (size) => `모든 파티션이 함께 쓰는 OS 메모리 ${size}.`,
+    full: (size) => `${size} 가득 참. 오래 안 쓴 것부터 내보냅니다.`,
     empty: '비어 있음',
     cold: '머신이 켜진 뒤로 읽은 적 없음',
     uncached: '페이지 캐시에 없음',
@@ -54,6 +56,7 @@ export const diskKo: Widened<typeof diskEn> = {
     ...DAMAGES,
     empty: '빈 배치',
     thinned: '일부 삭제',
+    notCached: '캐시에 없음',
     partlyCached: '일부',
     describe: ({ offsets, batchCount, isOnDisk, cached, damage }) =>
       [
@@ -64,6 +67,7 @@ export const diskKo: Widened<typeof diskEn> = {
   },
   dirty: (bytes) => `더티 페이지: ${exactSize(bytes)}`,
   transfers: {
+    atLatest: (seconds) => `${seconds}초 안에 디스크에 기록`,
     countdown: (seconds) => `${seconds}초 뒤 디스크에 기록`,
     writing: '기록 중',
     stuck: '디스크 고장',

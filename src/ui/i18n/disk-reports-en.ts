@@ -46,6 +46,14 @@ export const diskReportsEn = {
     headline: 'The operating system wrote dirty pages to the disk.',
     detail: 'They also stay in the page cache, for readers.',
   },
+  evicting: {
+    headline: 'The page cache is full, so old records are evicted from it.',
+    detail: 'They stay on the disk. Readers of recent records never notice, but a replay must wait for the disk.',
+  },
+  readFromDisk: (brokerId: number) => ({
+    headline: `Broker ${brokerId} reads old records from its disk, because they are not cached.`,
+    detail: 'Each read takes the disk’s time from the writes, and its pages evict others from the full page cache.',
+  }),
   rolled: (baseOffset: number) => ({
     headline: `The log rolled to a new segment at offset ${baseOffset}.`,
     detail:
@@ -58,7 +66,7 @@ export const diskReportsEn = {
         : `A Fetch from offset ${lookup.offset} was served from the page cache.`,
     detail:
       lookup.waitedUs > 0
-        ? 'Its pages were not in the page cache. They now stay there for the next reader.'
+        ? 'Its pages were not in the page cache. The next reader finds them there, unless they are evicted first.'
         : lookup.fetched.from > lookup.offset
           ? `No record has that offset any more, so the response starts at ${lookup.fetched.from}.`
           : `The broker picks the segment by its name (1), ${lookup.entry === null ? 'finds no index entry at or below it (2), and scans from the start' : 'takes the last index entry at or below it (2), and scans from there'} (3).`,

@@ -33,6 +33,16 @@ export const diskReportsKo: Widened<typeof diskReportsEn> = {
     headline: '운영체제가 더티 페이지를 디스크에 기록했습니다.',
     detail: '읽는 쪽을 위해 페이지 캐시에도 그대로 남습니다.',
   },
+  evicting: {
+    headline: '페이지 캐시가 가득 차서 오래된 레코드가 밀려납니다.',
+    detail:
+      '밀려난 레코드는 디스크에 남습니다. 최근 레코드를 읽는 쪽은 영향이 없지만, 과거 레코드를 다시 읽으려면 디스크를 기다려야 합니다.',
+  },
+  readFromDisk: (brokerId) => ({
+    headline: `캐시에 없는 오래된 레코드를 브로커 ${brokerId}의 디스크에서 읽습니다.`,
+    detail:
+      '읽을 때마다 쓰기에 쓸 디스크 시간을 빼앗고, 읽은 페이지는 가득 찬 페이지 캐시에서 다른 페이지를 밀어냅니다.',
+  }),
   rolled: (baseOffset) => ({
     headline: `로그가 오프셋 ${baseOffset}에서 새 세그먼트로 롤링되었습니다.`,
     detail: '세그먼트의 이름은 첫 오프셋입니다. 카프카는 닫힌 세그먼트를 플러시하고, 나중에 복구 지점을 저장합니다.',
@@ -44,7 +54,7 @@ export const diskReportsKo: Widened<typeof diskReportsEn> = {
         : `오프셋 ${lookup.offset}부터 읽는 Fetch에 페이지 캐시로 응답했습니다.`,
     detail:
       lookup.waitedUs > 0
-        ? '필요한 페이지가 페이지 캐시에 없었습니다. 이제는 다음에 읽는 쪽을 위해 거기에 남습니다.'
+        ? '필요한 페이지가 페이지 캐시에 없었습니다. 다음에 읽을 때는 그사이 밀려나지 않았다면 캐시에서 읽습니다.'
         : lookup.fetched.from > lookup.offset
           ? `그 오프셋의 레코드는 이제 없으므로 응답은 ${lookup.fetched.from}부터 시작합니다.`
           : `브로커는 이름으로 세그먼트를 고르고(1), ${lookup.entry === null ? '그 오프셋 이하의 인덱스 항목이 없으므로(2) 처음부터' : '그 오프셋 이하의 마지막 인덱스 항목을 찾아(2) 거기서부터'} 스캔합니다(3).`,

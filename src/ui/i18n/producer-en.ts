@@ -32,6 +32,8 @@ export const producerEn = {
     processor: 'The processor calls send() for the records that it reads.',
     blocks: (leftUs: number) => `send() blocks: ${waitText(leftUs)}`,
     failed: (count: number) => `${recordsEn(count)} failed`,
+    delayed: { memory: 'send() waits for memory', compression: 'send() compresses' },
+    shareOfTime: (percent: number) => `${percent}% of the time`,
     blockedOn: {
       memory: 'No free memory',
       metadata: 'No metadata yet',

@@ -17,6 +17,8 @@ export const producerKo: PanelStrings['producer'] = {
     processor: '프로세서가 읽은 레코드마다 send()를 호출합니다.',
     blocks: (leftUs) => `send() 블로킹: ${waitKo(leftUs)}`,
     failed: (count) => `레코드 ${count}개 실패`,
+    delayed: { memory: 'send() 메모리 대기', compression: 'send() 압축 중' },
+    shareOfTime: (percent) => `전체 시간의 ${percent}%`,
     blockedOn: {
       memory: '남은 메모리 없음',
       metadata: '메타데이터 대기',

@@ -65,6 +65,16 @@ export const producerReportsEn = {
     detail:
       'Each batch holds its memory until its send has completed. send() waits for up to max.block.ms, and then the record fails.',
   },
+  delayed: {
+    memory: (percent: number) => ({
+      headline: 'send() keeps waiting for free buffer memory.',
+      detail: `It waited ${percent}% of the time. Memory is freed only when a batch completes, so the application slows to that pace.`,
+    }),
+    compression: (percent: number) => ({
+      headline: 'send() is busy compressing.',
+      detail: `That took ${percent}% of the time. It runs on the application’s thread, which cannot send more meanwhile.`,
+    }),
+  },
   waiting: (key: string) => ({
     headline: `Your record waits in a batch for ${key}.`,
     detail: 'send() has returned. The batch is ready when it reaches batch.size, or when linger.ms runs out.',

@@ -60,6 +60,16 @@ export const producerReportsKo: PanelStrings['producerReports'] = {
     detail:
       '배치는 전송이 끝날 때까지 메모리를 차지합니다. send()는 max.block.ms까지 기다리고, 그 뒤에는 레코드가 실패합니다.',
   },
+  delayed: {
+    memory: (percent) => ({
+      headline: 'send()가 버퍼 메모리가 비기를 계속 기다립니다.',
+      detail: `전체 시간의 ${percent}%를 기다렸습니다. 메모리는 배치 전송이 끝나야 반환되므로 애플리케이션도 그 속도로 느려집니다.`,
+    }),
+    compression: (percent) => ({
+      headline: 'send()가 압축하느라 바쁩니다.',
+      detail: `전체 시간의 ${percent}%를 압축에 썼습니다. 압축은 애플리케이션 스레드에서 실행되므로 그동안 더 보낼 수 없습니다.`,
+    }),
+  },
   waiting: (key) => ({
     headline: `보낸 레코드가 ${key}의 배치에서 기다립니다.`,
     detail: 'send()는 이미 반환되었습니다. 배치는 batch.size만큼 차거나 linger.ms가 지나면 준비됩니다.',

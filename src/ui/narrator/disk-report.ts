@@ -1,6 +1,7 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { shownDisk } from '../../app/store/shown-disk.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
+import { ADMIN_HOST } from '../../engine/world/cluster.ts';
 import { committedOffsetOf } from '../../projection/committed.ts';
 import type { Removal, ReplicaDiskView } from '../../projection/disk/replica-disk-view.ts';
 import { brokerById, replicaOn } from '../../projection/lookup.ts';
@@ -70,17 +71,27 @@ function changeReports(context: Context): readonly DiskReport[] {
   const { lookup, removal, roll, write } = disk.changes;
   const { action } = view.commands;
   const isAwaited = action?.commands[0]?.type === 'alterConfig' && view.nowUs < action.atUs + RECENT_US;
+  // With a small page cache, write-back never stops and a replay waits in every Fetch, so neither is news.
+  const isWrittenBack = write?.by === 'writeBack' && disk.pageCache === undefined;
+  const isOneOfMany = disk.pageCache?.isFull === true && lookup?.client !== ADMIN_HOST;
   const events = [...startReports(context), ...(removal === undefined ? [] : removalReports(context, removal))];
   return [
     // A lookup stays, although retention or the cleaner goes on.
-    ...reportOn(lookup, strings.lookup, 'event', ['segment', 'index', 'record']),
+    ...reportOn(isOneOfMany ? undefined : lookup, strings.lookup, 'event', ['segment', 'index', 'record']),
     ...events.sort((a, b) => b.atUs - a.atUs),
     ...reportOn(roll, ({ baseOffset }) => strings.rolled(baseOffset), isAwaited ? 'event' : 'routine', ['segment']),
-    ...reportOn(write?.by === 'writeBack' ? write : undefined, () => strings.writtenBack, 'routine', [
-      'disk',
-      'pageCache',
-    ]),
+    ...evictionReports(context),
+    ...reportOn(isWrittenBack ? write : undefined, () => strings.writtenBack, 'routine', ['disk', 'pageCache']),
   ];
+}
+
+function evictionReports({ disk, broker, strings }: Context): readonly DiskReport[] {
+  const { pageCache, changes, segments, brokerId } = disk;
+  const hasColdTile = segments.some(({ tiles }) => tiles.some(({ cached }) => cached !== 'all'));
+  if (pageCache?.isFull !== true || broker.process !== 'running') return [];
+  const kinds = ['pageCache', 'disk'] as const;
+  if (changes.load !== undefined) return reportOn(changes.load, () => strings.readFromDisk(brokerId), 'routine', kinds);
+  return hasColdTile ? [{ ...strings.evicting, atUs: 0, rank: 'routine', kinds }] : [];
 }
 
 function reportOn<Change extends { readonly atUs: number }>(

@@ -1,3 +1,4 @@
+import { sendDelayOf, type SendDelay } from '../../projection/producer/send-delay.ts';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { drawnSender, shownSender } from '../../app/store/shown-producer.ts';
 import type { ReportSubject } from '../../projection/story/narration/report-subject.ts';
@@ -24,6 +25,7 @@ interface Context {
   readonly name: string;
   readonly nowUs: number;
   readonly cause: StoryCause | null;
+  readonly delay: SendDelay | null;
   readonly strings: Strings;
 }
 
@@ -46,6 +48,7 @@ export function producerReport(
     name: shownSender(state)?.name ?? sender.host,
     nowUs: view.nowUs,
     cause: stageStory?.cause ?? null,
+    delay: sendDelayOf(view, sender.host),
     strings,
   };
   const isOfUser = stageStory?.record?.isMine === true;
@@ -91,6 +94,7 @@ function restartReports({
 function troubleReports({
   sender: { rows, lanes, inside, identity, failure: unplaced },
   name,
+  delay,
   strings,
 }: Context): readonly ProducerReport[] {
   const verdicts = lanes.flatMap(({ brokerId, partitions }) =>
@@ -121,7 +125,7 @@ function troubleReports({
       : []),
     ...verdicts,
     ...failures,
-    ...(inside?.blocked?.on === 'memory' ? [event(strings.blocked, 0, 'buffer')] : []),
+    ...(delay === null && inside?.blocked?.on === 'memory' ? [event(strings.blocked, 0, 'buffer')] : []),
     ...retries,
   ];
 }
@@ -147,7 +151,7 @@ function followedReports({ sender: { rows, lanes }, cause, strings }: Context): 
 }
 
 function stateReports(context: Context): readonly ProducerReport[] {
-  const { sender, name, strings } = context;
+  const { sender, name, delay, strings } = context;
   const { rows, lanes, inside, configs } = sender;
   if (inside === null || configs === null) return [routine(strings.real(name), 'batches')];
   // A busy producer reaches the limit for a moment in every round trip.
@@ -158,6 +162,7 @@ function stateReports(context: Context): readonly ProducerReport[] {
   );
   const { placement, heldCount } = inside;
   return [
+    ...(delay?.on ? [routine(strings.delayed[delay.on](delay.percent), 'buffer')] : []),
     ...(stuck === undefined ? [] : [routine(strings.noRoom(stuck.brokerId, stuck.requests.length), 'inFlight')]),
     routine(usualText(context), 'batches'),
     // These are shown only beside a lesson's paragraph that is about them.

@@ -8,6 +8,7 @@ import { floorSegmentIndex, segmentAt, type LogState } from '../../../engine/log
 import { retentionTimestampMs } from '../../../engine/log/segment.ts';
 import { fileStatus } from '../../../engine/machine/disk-view.ts';
 import { brokerOfProgram } from '../../../engine/machine/process-kinds.ts';
+import { PAGE_BYTES, pageCount } from '../../../engine/machine/page-ranges.ts';
 import type { Runner } from '../../../engine/machine/runner.ts';
 import type { World } from '../../../engine/world/world-state.ts';
 import { instantOfDate } from '../../clock.ts';
@@ -75,6 +76,7 @@ export function projectDisk(world: World, watch: DiskWatch, story: StoryBuilder)
     ...segmentsOf(scene, watch),
     config: log && { segmentBytes: log.config.segmentBytes, isCompacted: log.config.compact },
     dirty: dirtyOffsets(files),
+    ...pageCacheOf(runner),
     checkpoints: CHECKPOINT_KINDS.map((kind) => ({
       ...checkpointOf(disk.cache, folder, kind),
       isRewritten: offSinceUs === null && world.nowUs < (changeLog.rewrittenUs.get(kind) ?? -Infinity) + DISK_EFFECT_US,
@@ -95,6 +97,15 @@ const NO_REPLICA = {
   changes: {},
   opened: null,
 } as const;
+
+function pageCacheOf({ environment, state }: Runner): Pick<ReplicaDiskView, 'pageCache'> {
+  const limitBytes = environment.spec.profile.hardware?.pageCacheBytes;
+  if (limitBytes === undefined) return {};
+  const { cachedRanges, counters } = state.disk;
+  // Replacing a checkpoint file frees its pages for a moment.
+  const isFull = counters.evictedBytes > 0 && pageCount(cachedRanges) * PAGE_BYTES >= 0.9 * limitBytes;
+  return { pageCache: { limitBytes, isFull } };
+}
 
 function folderOf({ environment, state }: Runner, key: string): string | null {
   const program = required(brokerOfProgram(environment.spec.process), 'a broker');

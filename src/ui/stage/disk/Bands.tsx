@@ -13,6 +13,13 @@ export function Bands({ scene: { frame, partition, host, disk, segments } }: { r
   const cacheSubject = useSubject({ kind: 'pageCache', key, host });
   const diskSubject = useSubject({ kind: 'disk', key, host });
   const indexSubject = useSubject({ kind: 'index', key, host });
+  const { pageCache } = disk;
+  const cacheNote =
+    pageCache === undefined
+      ? strings.cache.note
+      : strings.cache[pageCache.isFull ? 'full' : 'limited'](
+          `${(pageCache.limitBytes / 1000).toLocaleString('en')} kB`,
+        );
   const gutter = { left: frame.cache.x + 10, width: frame.files.x - frame.cache.x - 14 };
   return (
     <>
@@ -25,7 +32,7 @@ export function Bands({ scene: { frame, partition, host, disk, segments } }: { r
           <Icon name="memory" size={16} />
           {strings.cache.name}
         </h3>
-        <p style={frame.form === 'phone' ? undefined : { width: gutter.width }}>{strings.cache.note}</p>
+        <p style={frame.form === 'phone' ? undefined : { width: gutter.width }}>{cacheNote}</p>
       </div>
       <div className="disk-card disk-band" style={boxStyle(frame.disk)} data-subject={diskSubject}>
         <h3>

@@ -90,13 +90,23 @@ function Copies({ scene, segment, placed: { tile, x, width } }: CopiesProps) {
   const distance = { '--distance': `${frame.diskTileY - frame.cacheTileY}px` };
   // What a power cut lost is drawn where it was missing.
   const isLost = !isStored && removal?.cause === 'powerCut';
+  // A segment of which nothing is cached has one note for all of its tiles.
+  const isEvicted =
+    isStored &&
+    tile.cached === 'none' &&
+    disk.pageCache !== undefined &&
+    segment.tiles.some(({ cached }) => cached !== 'none');
   const isAppended = isStored && append !== undefined && tile.batchCount === 1 && hasOffsets(tile, append);
   const isLoaded = load !== undefined && hasBytes(tile, segment.path, load.ranges);
   const isWritten = write !== undefined && tile.isOnDisk && hasBytes(tile, segment.path, write.ranges);
   return (
     <>
       <span className="sr-only">{strings.describe(tile)}</span>
-      {tile.cached === 'none' || isLost ? null : tile.cached === 'loading' ? (
+      {isEvicted ? (
+        <div className="batch-tile evicted" style={box(frame.cacheTileY)} aria-hidden="true">
+          {strings.notCached}
+        </div>
+      ) : tile.cached === 'none' || isLost ? null : tile.cached === 'loading' ? (
         <div className="batch-tile hole" style={box(frame.cacheTileY)} data-place="cache" />
       ) : (
         <div

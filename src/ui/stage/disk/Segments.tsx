@@ -66,7 +66,7 @@ function Segment({ scene, placed: { segment } }: { readonly scene: DiskScene; re
   const subject = useSubject({ kind: 'segment', key: partition.key, host, offset: baseOffset });
   const isCold = tiles.length > 0 && tiles.every(({ cached }) => cached === 'none');
   const isCorrupt = tiles.some(({ damage }) => damage === 'corrupt');
-  const mayBeEvicted = usePlayground(({ view }) => view.run.hardware?.pageCacheBytes !== undefined);
+  const mayBeEvicted = disk.pageCache !== undefined;
   const note = isOff
     ? strings.cache.empty
     : isCold && state !== 'removed'

@@ -70,7 +70,7 @@ function Between({ scene: { frame, disk }, placed }: PartProps) {
     const dirty = extentOf(tiles.filter(({ tile }) => !tile.isOnDisk && tile.removed === 'none'));
     return segment.writeBack === null || dirty === null ? null : (
       <Label within={placed} x={middleOf(dirty)} y={y} tone="dirty">
-        <Countdown writeBack={segment.writeBack} />
+        <Countdown writeBack={segment.writeBack} mayComeSooner={disk.pageCache !== undefined} />
       </Label>
     );
   }
@@ -107,8 +107,11 @@ function Between({ scene: { frame, disk }, placed }: PartProps) {
 
 function Countdown({
   writeBack: { sinceUs, dueUs, isWriting },
+  mayComeSooner,
 }: {
   readonly writeBack: NonNullable<SegmentView['writeBack']>;
+  /** A small page cache starts write-back as soon as a tenth of it is dirty. */
+  readonly mayComeSooner: boolean;
 }) {
   const strings = usePanelStrings().disk.transfers;
   const secondsLeft = usePlayground(({ view }) =>
@@ -128,7 +131,7 @@ function Countdown({
           transform="rotate(-90 9 9)"
         />
       </svg>
-      <span role="timer">{strings.countdown(secondsLeft)}</span>
+      <span role="timer">{strings[mayComeSooner ? 'atLatest' : 'countdown'](secondsLeft)}</span>
     </>
   );
 }

@@ -4,7 +4,7 @@ import { required } from '../../../engine/kernel/assert.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import type { ClusterMode } from '../../../engine/world/scenario.ts';
 import type { ReplicaDiskView } from '../../../projection/disk/replica-disk-view.ts';
-import { bootedRun } from '../../../testing/learners/clusters.ts';
+import { bootedRun, type ClusterName } from '../../../testing/learners/clusters.ts';
 import { checkDisk } from '../../../testing/learners/disk-properties.ts';
 import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';
 import { LearnerSession } from '../../../testing/learners/learner-session.ts';
@@ -18,13 +18,13 @@ const MAX_WAIT_MS = 90_000;
 export class DiskPage {
   readonly page: LearnerPage;
 
-  private constructor(mode: ClusterMode, width: number) {
-    this.page = new LearnerPage(new LearnerSession(bootedRun('default', mode).shown), undefined, width);
+  private constructor(mode: ClusterMode, width: number, cluster: ClusterName) {
+    this.page = new LearnerPage(new LearnerSession(bootedRun(cluster, mode).shown), undefined, width);
     onTestFinished(() => this.page.close());
   }
 
-  static async open(mode: ClusterMode = 'kraft', width = 1366): Promise<DiskPage> {
-    const disk = new DiskPage(mode, width);
+  static async open(mode: ClusterMode = 'kraft', width = 1366, cluster: ClusterName = 'default'): Promise<DiskPage> {
+    const disk = new DiskPage(mode, width, cluster);
     showLevel(disk.page.playground.store, { level: 'disk' });
     await disk.page.draw();
     await disk.draw();

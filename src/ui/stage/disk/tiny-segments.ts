@@ -55,6 +55,8 @@ export function offersTinySegments(state: PlaygroundState): boolean {
   const isInSync = partition !== null && partition.isr.length === partition.replicas.length;
   return (
     !isGuided &&
+    // The offer changes batch.size, which decides the throughput of a run under load.
+    state.view.load === null &&
     !isRequested &&
     isInSync &&
     topic?.internal === false &&

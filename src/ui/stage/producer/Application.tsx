@@ -4,6 +4,7 @@ import { shownSender } from '../../../app/store/shown-producer.ts';
 import { partitionNumber } from '../../../projection/narration/format.ts';
 import { isDown } from '../../../projection/leading-replica.ts';
 import { processOnHost } from '../../../projection/lookup.ts';
+import { sendDelayOf } from '../../../projection/producer/send-delay.ts';
 import type { Failure, PlacementView, SenderInside } from '../../../projection/producer/sender-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
@@ -37,6 +38,7 @@ export const Application = memo(function Application({
   const strings = producer.application;
   const topic = usePlayground(({ view }) => view.producers.find((row) => row.host === host)?.topic);
   const process = usePlayground(({ view }) => processOnHost(view, host));
+  const delay = usePlayground(useShallow(({ view }) => sendDelayOf(view, host)));
   if (box === null) return null;
   return (
     <div className="producer-card producer-application" style={boxStyle(box)}>
@@ -52,6 +54,13 @@ export const Application = memo(function Application({
           {strings.failed(failure.recordCount)}
           <small>{failure.error.replace(/Exception$/, '').replaceAll('_', '_\u200B')}</small>
         </p>
+      ) : delay !== null ? (
+        delay.on === null ? null : (
+          <p className="bad" data-delay={delay.on}>
+            {strings.delayed[delay.on]}
+            <small>{strings.shareOfTime(delay.percent)}</small>
+          </p>
+        )
       ) : blocked === null ? null : (
         <p className="bad" data-blocked={blocked.count}>
           <Countdown untilUs={blocked.untilUs} text={strings.blocks} />

@@ -25,6 +25,8 @@ export const BufferMemory = memo(function BufferMemory({ box, host, configs, ins
   const { bufferBytes, batchSizeBytes } = configs;
   const { usedBytes = 0, blocks = [] } = inside ?? {};
   const freeCount = Math.floor((bufferBytes - usedBytes) / batchSizeBytes);
+  // With batch.size=0, each batch is as large as its record.
+  const isFull = usedBytes > 0 && (freeCount === 0 || inside?.blocked?.on === 'memory');
   const isBar = blocks === null || bufferBytes > MAX_BLOCKS * batchSizeBytes;
   const block = (bytes: number, i: number, isUsed: boolean) => (
     <i
@@ -41,9 +43,7 @@ export const BufferMemory = memo(function BufferMemory({ box, host, configs, ins
         {(isBar ? [usedBytes].filter((bytes) => bytes > 0) : blocks).map((bytes, i) => block(bytes, i, true))}
         {isBar ? null : Array.from({ length: freeCount }, (_, i) => block(batchSizeBytes, i, false))}
       </span>
-      <p className={freeCount === 0 && usedBytes > 0 ? 'bad' : undefined}>
-        {strings[freeCount === 0 && usedBytes > 0 ? 'full' : 'inUse'](byteSize(usedBytes))}
-      </p>
+      <p className={isFull ? 'bad' : undefined}>{strings[isFull ? 'full' : 'inUse'](byteSize(usedBytes))}</p>
     </div>
   );
 });

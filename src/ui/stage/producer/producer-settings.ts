@@ -107,6 +107,7 @@ export function offersSmallBatches(state: PlaygroundState): boolean {
   const isChosen = time.userCommands.some(({ type, atUs }) => type === 'alterProducer' && atUs <= state.view.nowUs);
   return (
     !isGuided &&
+    state.view.load === null &&
     !isChosen &&
     uiState.comparedSample === null &&
     inside?.closing === null &&
