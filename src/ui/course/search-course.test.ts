@@ -23,6 +23,8 @@ test.each([
   ['auto.offset.reset은 뭔가요', 'config:consumer:auto.offset.reset'],
   ['KAFKA_ADVERTISED_LISTENERS', 'config:broker:advertised.listeners'],
   ['what is the ISR?', 'term:isr'],
+  ['bottleneck', 'term:bottleneck'],
+  ['zero-copy', 'term:zeroCopy'],
   ['복제 계수', 'term:replicationFactor'],
   ['리밸런스란', 'term:rebalance'],
   ['kill the leader', 'scenario:kill-the-leader'],
@@ -32,6 +34,13 @@ test.each([
 
 test.each([
   ['how many partitions do I need?', 'how-many-partitions'],
+  ['how many partitions do I need?', 'load-partitions'],
+  ['slow', 'load-batching'],
+  ['why is Kafka fast?', 'load-batching'],
+  ['increase throughput', 'load-batching'],
+  ['zero copy', 'load-page-cache'],
+  ['throttle a client', 'load-quota'],
+  ['프로듀서가 느려요', 'load-batching'],
   ['consumer keeps rebalancing', 'rebalance-storm'],
   ['cannot connect from docker', 'kafka-in-docker'],
   ['how to purge a topic', 'emptying-a-topic'],

@@ -101,6 +101,11 @@ export const TERM_INFO: Readonly<Record<TermId, TermInfo>> = {
   brokerFencing: { kafka: 'FencedBrokerCount', tab: null },
   idempotentProcessing: { kafka: 'Message Delivery Semantics', tab: null },
   transactionCoordinator: { kafka: 'TransactionCoordinator, __transaction_state', tab: null },
+  throughput: { kafka: 'MessagesInPerSec, BytesInPerSec', tab: null },
+  bottleneck: { kafka: 'TotalTimeMs, bufferpool-wait-ratio', tab: null },
+  requestThread: { kafka: 'num.io.threads, KafkaRequestHandler', tab: null },
+  zeroCopy: { kafka: 'sendfile, FileChannel.transferTo', tab: null },
+  quota: { kafka: 'producer_byte_rate, consumer_byte_rate', tab: null },
 };
 
 /** Returns the names that a term has in the Kafka version that a mode models. */

@@ -326,4 +326,24 @@ export const glossaryEn: Explanations = {
     name: 'Transaction coordinator',
     text: 'The broker that tracks a producer’s transaction and has its commit or abort markers written. It is the leader of the __transaction_state partition for that transactional.id.',
   },
+  throughput: {
+    name: 'Throughput',
+    text: 'The records or bytes that get through in each second. It follows the offered load until a bottleneck is reached, and beyond that only the latency grows.',
+  },
+  bottleneck: {
+    name: 'Bottleneck',
+    text: 'The resource or wait that limits the throughput, such as a network card, a disk or a producer’s CPU. A slow cluster gets faster only when that one is relieved, and then another takes its place.',
+  },
+  requestThread: {
+    name: 'Request thread',
+    text: 'One of the num.io.threads with which a broker handles requests. Each request takes a thread some time however few records it has, so small batches keep the threads busy.',
+  },
+  zeroCopy: {
+    name: 'Zero-copy',
+    text: 'A broker sends records from the page cache to a socket with sendfile, without copying them through the JVM. It cannot do so with TLS, because it must encrypt them first.',
+  },
+  quota: {
+    name: 'Quota',
+    text: 'A limit on what a client may use on each broker, such as the bytes that it produces or fetches per second. The broker throttles a client above it with a delay, not with an error.',
+  },
 };

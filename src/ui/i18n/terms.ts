@@ -92,6 +92,11 @@ export const TERMS = {
   brokerFencing: { en: 'fenced brokers?|unfenced', ko: '펜싱된 브로커' },
   idempotentProcessing: { en: 'idempotent (?:processing|consumers?)', ko: '멱등한? 처리' },
   transactionCoordinator: { en: 'transaction coordinators?', ko: '트랜잭션 코디네이터' },
+  throughput: { en: 'throughput', ko: '처리량' },
+  bottleneck: { en: 'bottlenecks?', ko: '병목' },
+  requestThread: { en: 'request threads?', ko: '요청 처리 스레드' },
+  zeroCopy: { en: 'zero-copy|sendfile', ko: '제로 ?카피' },
+  quota: { en: 'quotas?', ko: '할당량' },
 } as const satisfies Readonly<Record<string, Forms>>;
 
 export type TermId = keyof typeof TERMS;

@@ -176,8 +176,8 @@ export const codecs: Lesson = {
     ko: '크기는 gzip과 zstd, 속도는 lz4와 snappy입니다. 어느 쪽이 이득인지는 내 데이터로 재 봐야 압니다.',
   },
   production: {
-    en: 'Start with lz4, or with zstd if disk and network cost you more than CPU. Leave the topic’s compression.type at producer, because a different codec there makes the broker compress each batch again.',
-    ko: 'lz4로 시작하되, CPU보다 디스크와 네트워크가 비싸다면 zstd를 쓰세요. 토픽의 compression.type은 producer로 두세요. 다른 코덱을 지정하면 브로커가 배치마다 다시 압축합니다.',
+    en: 'Start with lz4, or with zstd if disk and network cost you more than CPU. Leave the topic’s compression.type at producer, because a different codec there makes the broker compress each batch again. The lesson “Compression trades CPU for network” tries codecs under load.',
+    ko: 'lz4로 시작하되, CPU보다 디스크와 네트워크가 비싸다면 zstd를 쓰세요. 토픽의 compression.type은 producer로 두세요. 다른 코덱을 지정하면 브로커가 배치마다 다시 압축합니다. 부하 속에서는 레슨 ‘압축은 CPU로 네트워크를 아낀다’에서 비교합니다.',
     configs: [
       { of: 'producer', name: 'compression.type', value: 'lz4', default: 'none' },
       { of: 'topic', name: 'compression.type', default: 'producer' },

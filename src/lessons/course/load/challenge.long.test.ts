@@ -31,6 +31,7 @@ const DESIGNS: Readonly<Record<string, readonly Move[]>> = {
     { command: addBroker(4) },
     { command: addBroker(5) },
     { when: 'size(brokers()) == 5', command: grow(11) },
+    { afterMs: 3000, command: alter({ workload: { recordsPerSecond: 90 } }) },
     KILL_THE_BUSIEST,
   ],
 };
@@ -94,7 +95,7 @@ const MIN_ISR_1: Command = { type: 'alterConfig', topic: 'orders', set: { 'min.i
 const CHEATS: Readonly<Record<string, Attempt>> = {
   'acks=0': { before: [[alter({ configs: { acks: '0', 'enable.idempotence': 'false' } })]] },
   'one replica': { before: [[MIN_ISR_1, ...withReplicas([1], [2], [3])]] },
-  'a lower load': { before: [[alter({ workload: { recordsPerSecond: 96 } })]] },
+  'a lower load': { before: [[alter({ workload: { recordsPerSecond: 88 } })]] },
 };
 
 const MORE_CHEATS: Readonly<Record<string, Attempt>> = {
@@ -106,7 +107,7 @@ const MORE_CHEATS: Readonly<Record<string, Attempt>> = {
     before: [
       [
         alter({ workload: { recordsPerSecond: 1 } }),
-        { type: 'addProducer', name: 'producer-2', config: { ...smallProducer(100), valueBytes: 10 } },
+        { type: 'addProducer', name: 'producer-2', config: { ...smallProducer(90), valueBytes: 10 } },
       ],
     ],
   },

@@ -11,7 +11,7 @@ import {
   UNDER_LOAD,
 } from './measurements.ts';
 
-const LOAD = 100;
+const LOAD = 90;
 const LATENCY_MS = 1500;
 const MAX_BROKERS = 5;
 const BEFORE_S = 5;
@@ -35,9 +35,10 @@ function carriesFor(seconds: number): string {
   return `offered(${seconds}) >= ${LOAD} && throughput(${seconds}) >= ${0.95 * LOAD} && latency(${seconds}) <= ${LATENCY_MS} && positionLag("billing") < ${3 * LOAD}`;
 }
 
+/** The buffer holds three batches for each of twelve partitions. */
 const cluster = smallCluster({
   assignment: ONE_PARTITION,
-  producer: smallProducer(LOAD, { 'batch.size': '8192', 'buffer.memory': '196608' }),
+  producer: smallProducer(15, { 'batch.size': '8192', 'buffer.memory': '294912' }),
 });
 
 export const loadChallenge: Lesson = {
@@ -53,11 +54,11 @@ export const loadChallenge: Lesson = {
     seed: 1,
     cluster: { ...cluster, brokerConfigs: { ...cluster.brokerConfigs, 'broker.session.timeout.ms': '4500' } },
     commands: [],
-    open: { when: 'bottleneck() == "networkOut"', afterMs: 1000 },
+    open: { event: 'RecordsConsumed', afterMs: 5000 },
   },
   task: {
-    en: `Carry ${LOAD} records per second with a median latency of at most ${LATENCY_MS / 1000} s, while billing keeps up. Use at most ${MAX_BROKERS} brokers, and keep acks=all, three replicas and this one producer’s records.`,
-    ko: `billing이 뒤처지지 않는 채로, 초당 레코드 ${LOAD}개를 지연 시간 중앙값 ${LATENCY_MS / 1000}초 이내로 처리하세요. 브로커는 ${MAX_BROKERS}대까지 쓸 수 있고, acks=all과 복제본 세 개, 하나뿐인 이 프로듀서의 레코드는 그대로 두어야 합니다.`,
+    en: `Raise the load to ${LOAD} records per second, and carry it with a median latency of at most ${LATENCY_MS / 1000} s while billing keeps up. Use at most ${MAX_BROKERS} brokers, and keep acks=all, three replicas and this one producer’s records.`,
+    ko: `부하를 초당 레코드 ${LOAD}개로 올리고, billing이 뒤처지지 않는 채로 지연 시간 중앙값 ${LATENCY_MS / 1000}초 이내로 처리하세요. 브로커는 ${MAX_BROKERS}대까지 쓸 수 있고, acks=all과 복제본 세 개, 하나뿐인 이 프로듀서의 레코드는 그대로 두어야 합니다.`,
     inOrder: true,
     goals: [
       {
@@ -94,15 +95,15 @@ export const loadChallenge: Lesson = {
       },
     ],
     allowed: ['admin', 'clients', 'kill', 'start'],
-    par: 3,
+    par: 4,
     hints: [
       {
         en: 'Either send fewer bytes, or spread them over more brokers. The survivors need room for the leaders that they take over.',
         ko: '바이트를 줄이거나 더 많은 브로커에 나누세요. 살아남은 브로커에는 리더를 넘겨받을 여유가 있어야 합니다.',
       },
       {
-        en: 'Compress with lz4, and give each broker a partition to lead. Without compression, add two brokers and then about ten partitions.',
-        ko: 'lz4로 압축하고 브로커마다 파티션 하나의 리더를 맡기세요. 압축하지 않으려면 브로커 두 대를 더한 뒤 파티션을 열 개쯤으로 늘리세요.',
+        en: 'Compress with lz4, and give each broker a partition to lead. Without compression, add two brokers and then grow the topic to eleven partitions.',
+        ko: 'lz4로 압축하고 브로커마다 파티션 하나의 리더를 맡기세요. 압축하지 않으려면 브로커 두 대를 더한 뒤 파티션을 열한 개로 늘리세요.',
       },
     ],
   },
@@ -112,6 +113,7 @@ export const loadChallenge: Lesson = {
       afterMs: 1000,
       command: { type: 'createPartitions', topic: 'orders', totalCount: 3, newReplicas: THREE_PARTITIONS.slice(1) },
     },
+    { afterMs: 1000, command: { type: 'alterProducer', client: PRODUCER, workload: { recordsPerSecond: LOAD } } },
     { when: carriesFor(BEFORE_S), afterMs: 1000, command: { type: 'killProcess', machine: '{busiestBroker()}' } },
   ],
   remember: {

@@ -11,7 +11,7 @@ import {
   smallCluster,
 } from './measurements.ts';
 
-const LOAD = 72;
+const LOAD = 70;
 const THROTTLE_KB = 25;
 const THROTTLED_REPLICAS = 'follower.replication.throttled.replicas';
 const THROTTLE = { en: `Throttle broker 4 to ${THROTTLE_KB} kB/s`, ko: `브로커 4를 ${THROTTLE_KB} kB/s로 스로틀링` };
@@ -73,8 +73,8 @@ export const loadNewBroker: Lesson = {
       at: 'gauge:networkOut@b1',
     },
     {
-      en: 'A fourth broker could take over orders-3, but it must copy the log first. A replication throttle limits how fast it copies.',
-      ko: '네 번째 브로커가 orders-3을 넘겨받을 수 있지만, 먼저 로그를 복사해야 합니다. 복제 스로틀링은 그 복사 속도를 제한합니다.',
+      en: 'A fourth broker could take over orders-3, but it must replicate the whole log first. A replication throttle limits how fast it does so.',
+      ko: '네 번째 브로커가 orders-3을 넘겨받을 수 있지만, 먼저 로그 전체를 복제해야 합니다. 복제 스로틀링은 그 속도를 제한합니다.',
       general: true,
       at: 'orders-3@b1',
     },
@@ -91,8 +91,8 @@ export const loadNewBroker: Lesson = {
         ko: '로그 전체를 받아야 하는 브로커 4',
         holds: `!${LEADER_IS_FULL}`,
         reply: {
-          en: `Broker 4’s network in was only {${NEW_BROKER_IN}}% busy. The copy comes from the leader, whose network out was already full.`,
-          ko: `브로커 4의 네트워크 수신 사용률은 {${NEW_BROKER_IN}}%에 그쳤습니다. 사본은 네트워크 송신이 이미 가득 찬 리더가 보냅니다.`,
+          en: `Broker 4’s network in was only {${NEW_BROKER_IN}}% busy. The log comes from the leader, whose network out was already full.`,
+          ko: `브로커 4의 네트워크 수신 사용률은 {${NEW_BROKER_IN}}%에 그쳤습니다. 로그는 네트워크 송신이 이미 가득 찬 리더가 보냅니다.`,
           holds: `${LEADER_IS_FULL} && ${NEW_BROKER_IN} < 50`,
           at: 'gauge:networkOut@b1',
         },
@@ -128,8 +128,8 @@ export const loadNewBroker: Lesson = {
     inOrder: true,
     goals: [
       {
-        en: 'Broker 4 copies a partition, with a throttle',
-        ko: '브로커 4가 스로틀링을 받으며 파티션을 복사한다',
+        en: 'Broker 4 replicates a partition, with a throttle',
+        ko: '브로커 4가 스로틀링을 받으며 파티션을 복제한다',
         when: `${IS_THROTTLED} && count("${STARTED} adding=4") > count("${COMPLETED}")`,
       },
       {

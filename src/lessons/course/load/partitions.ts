@@ -164,8 +164,8 @@ export const loadPartitions: Lesson = {
     },
   ],
   remember: {
-    en: 'Measure what one partition carries, divide your load by it, and spread the leaders. Each follower and each group costs the leader another copy.',
-    ko: '파티션 하나가 감당하는 양을 재서 부하를 그 값으로 나누고, 리더를 분산하세요. 팔로워와 그룹이 하나 늘 때마다 리더는 사본을 하나 더 보냅니다.',
+    en: 'Measure what one partition carries, divide your load by it, and spread the leaders. A leader sends every record once more for each follower and each group.',
+    ko: '파티션 하나가 감당하는 양을 재서 부하를 그 값으로 나누고, 리더를 분산하세요. 팔로워와 그룹이 하나 늘 때마다 리더는 레코드를 한 번 더 보냅니다.',
   },
   production: {
     en: 'Measure one partition with kafka-producer-perf-test.sh, with your own record size and replication factor, while your consumers read. Leave room for growth and for a failed broker. A broker’s network out is BytesOutPerSec plus ReplicationBytesOutPerSec, so compare that sum with its card, and LeaderCount across brokers.',

@@ -180,8 +180,8 @@ export const pageCache: Lesson = {
     ko: '페이지 캐시는 카프카를 빠르게 하고 프로세스가 죽어도 남지만 정전에는 사라집니다. 그때 레코드를 지켜 주는 것은 복제입니다.',
   },
   production: {
-    en: 'Give the broker a heap of a few gigabytes, and leave the rest of the memory to the page cache. Do not force flushes with flush.messages. Put three replicas on machines that do not share a power supply.',
-    ko: '브로커의 힙은 몇 GB만 잡고 나머지 메모리는 페이지 캐시 몫으로 남기세요. flush.messages로 플러시를 강제하지 마세요. 대신 전원을 공유하지 않는 머신에 복제본 세 개를 두세요.',
+    en: 'Give the broker a heap of a few gigabytes, and leave the rest of the memory to the page cache. Do not force flushes with flush.messages. Put three replicas on machines that do not share a power supply. The lesson “The page cache and zero-copy” shows what the cache does for throughput.',
+    ko: '브로커의 힙은 몇 GB만 잡고 나머지 메모리는 페이지 캐시 몫으로 남기세요. flush.messages로 플러시를 강제하지 마세요. 대신 전원을 공유하지 않는 머신에 복제본 세 개를 두세요. 캐시가 처리량에 미치는 영향은 레슨 ‘페이지 캐시와 제로 카피’에서 봅니다.',
     configs: [{ of: 'topic', name: 'flush.messages', default: '9223372036854775807' }],
     link: '41/configuration/topic-configs/#topicconfigs_flush.messages',
   },
