@@ -162,8 +162,8 @@ export const howMany: Lesson = {
       at: 'lag:billing',
     },
     {
-      en: 'Size matters too, because one broker takes all of a partition’s writes. At 1,000 records per second, records of 1 KB make 1 MB/s, and records of 50 KB make 50 MB/s. If you measure 10 MB/s per partition, those need five.',
-      ko: '파티션 하나의 쓰기는 브로커 하나가 다 받으므로 레코드 크기도 중요합니다. 초당 1,000건일 때 1KB 레코드는 1MB/s이지만 50KB 레코드는 50MB/s입니다. 측정해 본 파티션당 처리량이 10MB/s라면 후자에는 다섯 개가 필요합니다.',
+      en: 'Size matters too, because one broker takes all of a partition’s writes. If one partition takes 10 MB/s, then 50 MB/s need five. You measure that limit in the lesson “Spreading the leaders”.',
+      ko: '파티션 하나의 쓰기는 브로커 하나가 다 받으므로 레코드 크기도 중요합니다. 파티션 하나가 10MB/s를 감당한다면 50MB/s에는 다섯 개가 필요합니다. 이 한계는 레슨 ‘리더 분산하기’에서 직접 측정합니다.',
       general: true,
       at: 'orders-0',
     },

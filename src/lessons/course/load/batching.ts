@@ -3,16 +3,17 @@ import type { Lesson } from '../../format/lesson.ts';
 import {
   CARD_KB,
   hasConfig,
+  inKb,
   keepsUpWith,
   OFFERED,
   ONE_PARTITION,
   setConfig,
   setLoad,
   SMALL_ON_PURPOSE,
+  smallCluster,
   THROUGHPUT,
   UNDER_LOAD,
   wasBottleneck,
-  smallCluster,
 } from './measurements.ts';
 
 const LOAD = 20;
@@ -89,8 +90,8 @@ export const loadBatching: Lesson = {
         ko: '바이트를 실어 나르는 네트워크',
         holds: `!${THREADS} && !${wasBottleneck('disk')}`,
         reply: {
-          en: `Network out was only {${gaugeThen('networkOut')}}% busy. The request threads filled up first, at {${gaugeThen('requestThreads')}}%.`,
-          ko: `네트워크 송신의 사용률은 {${gaugeThen('networkOut')}}%에 그쳤습니다. 요청 처리 스레드가 {${gaugeThen('requestThreads')}}%로 먼저 한계에 이르렀습니다.`,
+          en: `Network out carried only {${inKb(gaugeThen('networkOut'))}} of its {${CARD_KB}} kB/s. The request threads filled up first, at {${gaugeThen('requestThreads')}}%.`,
+          ko: `네트워크 송신은 {${CARD_KB}} kB/s 중 {${inKb(gaugeThen('networkOut'))}} kB/s에 그쳤습니다. 요청 처리 스레드가 {${gaugeThen('requestThreads')}}%로 먼저 한계에 이르렀습니다.`,
           holds: `${gaugeThen('networkOut')} < 60`,
           at: 'gauge:requestThreads@b1',
         },

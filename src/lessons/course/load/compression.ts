@@ -3,14 +3,15 @@ import type { Lesson } from '../../format/lesson.ts';
 import {
   carries,
   hasConfig,
+  inKb,
   NETWORK,
   OFFERED,
   setConfig,
   SMALL_ON_PURPOSE,
+  smallCluster,
   THREE_PARTITIONS,
   UNDER_LOAD,
   wasBottleneck,
-  smallCluster,
 } from './measurements.ts';
 
 const LOAD = 140;
@@ -62,8 +63,8 @@ export const loadCompression: Lesson = {
         ko: '여전히 브로커의 네트워크',
         holds: `!${CPU} && !${wasBottleneck('requestThreads')}`,
         reply: {
-          en: `With gzip, broker 1’s network in fell to {${gaugeThen('networkIn')}}%. The bottleneck moved to the producer’s CPU.`,
-          ko: `gzip을 쓰자 브로커 1의 네트워크 수신은 {${gaugeThen('networkIn')}}%로 내려갔습니다. 병목은 프로듀서의 CPU로 옮겨 갔습니다.`,
+          en: `With gzip, broker 1’s network in fell to {${inKb(gaugeThen('networkIn'))}} kB/s. The bottleneck moved to the producer’s CPU.`,
+          ko: `gzip을 쓰자 브로커 1의 네트워크 수신은 {${inKb(gaugeThen('networkIn'))}} kB/s로 내려갔습니다. 병목은 프로듀서의 CPU로 옮겨 갔습니다.`,
           holds: `${gaugeThen('networkIn')} < 60`,
           at: 'gauge:producerCpu@producer-1',
         },

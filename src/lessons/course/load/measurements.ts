@@ -42,6 +42,11 @@ export function carries(recordsPerSecond: number): string {
   return `${keepsUpWith(recordsPerSecond)} && bottleneck() == "none"`;
 }
 
+/** Converts a card's percentage to the kB/s that its gauge shows. */
+export function inKb(percent: string): string {
+  return `round(${percent} * ${CARD_KB} / 100)`;
+}
+
 export function wasBottleneck(limit: string): string {
   return `has(bottlenecks(), "${limit}")`;
 }

@@ -3,12 +3,13 @@ import { SMALL_MACHINES, smallProducer } from '../../../scenario/format/small-ma
 import type { Lesson } from '../../format/lesson.ts';
 import {
   carries,
+  inKb,
   OFFERED,
   ONE_PARTITION,
   SMALL_ON_PURPOSE,
+  smallCluster,
   THREE_PARTITIONS,
   UNDER_LOAD,
-  smallCluster,
 } from './measurements.ts';
 
 const LOAD = 70;
@@ -28,6 +29,7 @@ const RATE_THEN = `throughput(5, ${MOVING_AT})`;
 const RATE_BEFORE = 'opening(throughput(5))';
 const MOVE_SHARE = `gaugePart("b1", "networkOut", "move", ${MOVING_AT})`;
 const NEW_BROKER_IN = `gauge("b4", "networkIn", ${MOVING_AT})`;
+const SENT_KB = inKb('gauge("b1", "networkOut")');
 const LEADER_IS_FULL = `(bottleneck(${MOVING_AT}) == "networkOut")`;
 const WHILE_MOVING = { until: MOVING_AT, shows: 'bottleneck() == "networkOut" && size(replicas("orders-3")) == 4' };
 
@@ -91,8 +93,8 @@ export const loadNewBroker: Lesson = {
         ko: '로그 전체를 받아야 하는 브로커 4',
         holds: `!${LEADER_IS_FULL}`,
         reply: {
-          en: `Broker 4’s network in was only {${NEW_BROKER_IN}}% busy. The log comes from the leader, whose network out was already full.`,
-          ko: `브로커 4의 네트워크 수신 사용률은 {${NEW_BROKER_IN}}%에 그쳤습니다. 로그는 네트워크 송신이 이미 가득 찬 리더가 보냅니다.`,
+          en: `Broker 4’s network in carried only {${inKb(NEW_BROKER_IN)}} kB/s. The log comes from the leader, whose network out was already full.`,
+          ko: `브로커 4의 네트워크 수신은 {${inKb(NEW_BROKER_IN)}} kB/s에 그쳤습니다. 로그는 네트워크 송신이 이미 가득 찬 리더가 보냅니다.`,
           holds: `${LEADER_IS_FULL} && ${NEW_BROKER_IN} < 50`,
           at: 'gauge:networkOut@b1',
         },
@@ -180,8 +182,8 @@ export const loadNewBroker: Lesson = {
   ],
   explanation: [
     {
-      en: `A new replica is one more follower of the leader. The move took {${MOVE_SHARE}}% of broker 1’s network out, which clients and the other followers then lacked.`,
-      ko: `새 복제본은 리더의 팔로워가 하나 더 느는 것입니다. 이동이 브로커 1의 네트워크 송신 중 {${MOVE_SHARE}}%를 차지해, 그만큼 클라이언트와 다른 팔로워의 몫이 줄었습니다.`,
+      en: `A new replica is one more follower of the leader. The move took {${inKb(MOVE_SHARE)}} kB/s of broker 1’s network out, which clients and the other followers then lacked.`,
+      ko: `새 복제본은 리더의 팔로워가 하나 더 느는 것입니다. 이동이 브로커 1의 네트워크 송신 중 {${inKb(MOVE_SHARE)}} kB/s를 차지해, 그만큼 클라이언트와 다른 팔로워의 몫이 줄었습니다.`,
       holds: `${MOVE_SHARE} > 0`,
       at: 'gauge:networkOut@b1',
       replay: WHILE_MOVING,
@@ -193,8 +195,8 @@ export const loadNewBroker: Lesson = {
       at: 'chart:throughput',
     },
     {
-      en: `Now each broker is the leader of one partition. Broker 1’s network out is {gauge("b1", "networkOut")}% busy, and all {${OFFERED}} records per second are acknowledged.`,
-      ko: `이제 브로커마다 파티션 하나의 리더입니다. 브로커 1의 네트워크 송신 사용률은 {gauge("b1", "networkOut")}%이고, 초당 레코드 {${OFFERED}}개가 모두 ack를 받습니다.`,
+      en: `Now each broker is the leader of one partition. Broker 1’s network out is down to {${SENT_KB}} kB/s, and all {${OFFERED}} records per second are acknowledged.`,
+      ko: `이제 브로커마다 파티션 하나의 리더입니다. 브로커 1의 네트워크 송신은 {${SENT_KB}} kB/s로 내려갔고, 초당 레코드 {${OFFERED}}개가 모두 ack를 받습니다.`,
       holds: 'size(leaders("orders")) == brokerCount() && duplicates(leaders("orders")) == 0',
       at: 'gauge:networkOut',
     },

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../format/lesson.ts';
-import { OFFERED, SMALL_ON_PURPOSE, THROUGHPUT, UNDER_LOAD } from './measurements.ts';
+import { CARD_KB, inKb, OFFERED, SMALL_ON_PURPOSE, THROUGHPUT, UNDER_LOAD } from './measurements.ts';
 import { ADD_AUDIT, HISTORY_MS, REPLAY_CLUSTER } from './replay-cluster.ts';
 
 const WATCH_S = 10;
@@ -9,6 +9,7 @@ const LOG_KB = 'round((bytes("orders-0", 1) + bytes("orders-1", 1) + bytes("orde
 const IS_DISK = '(bottleneck() == "disk")';
 const IS_SLOWER = `(${THROUGHPUT} < 0.95 * ${OFFERED})`;
 const diskPart = (kind: string): string => `gaugePart("b1", "disk", "${kind}")`;
+const SENT_KB = inKb('gauge("b1", "networkOut")');
 const SENDFILE_KB = 'round(readBytes("b1", "sendfile") / 1000)';
 
 export const loadPageCache: Lesson = {
@@ -72,8 +73,8 @@ export const loadPageCache: Lesson = {
         ko: '네트워크 때문에 두 그룹이 느려진다',
         holds: `!${IS_DISK}`,
         reply: {
-          en: 'Broker 1’s network out is {gauge("b1", "networkOut")}% busy, and its disk {gauge("b1", "disk")}%. The old records must be read before they can be sent.',
-          ko: '브로커 1의 사용률은 네트워크 송신이 {gauge("b1", "networkOut")}%, 디스크가 {gauge("b1", "disk")}%입니다. 과거 레코드는 보내기 전에 먼저 디스크에서 읽어야 합니다.',
+          en: `Broker 1 sends {${SENT_KB}} of a possible {${CARD_KB}} kB/s, while its disk is {gauge("b1", "disk")}% busy. The old records must be read before they can be sent.`,
+          ko: `브로커 1의 네트워크 송신은 {${CARD_KB}} kB/s 중 {${SENT_KB}} kB/s이고, 디스크 사용률은 {gauge("b1", "disk")}%입니다. 과거 레코드는 보내기 전에 먼저 디스크에서 읽어야 합니다.`,
           holds: 'gauge("b1", "disk") > gauge("b1", "networkOut")',
           at: 'gauge:disk',
         },

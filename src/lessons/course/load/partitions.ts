@@ -4,14 +4,15 @@ import {
   CARD_KB,
   carries,
   hasConfig,
+  inKb,
   OFFERED,
   ONE_PARTITION,
   setLoad,
   SMALL_ON_PURPOSE,
+  smallCluster,
   THREE_PARTITIONS,
   UNDER_LOAD,
   wasBottleneck,
-  smallCluster,
 } from './measurements.ts';
 
 const LOAD = 70;
@@ -22,7 +23,8 @@ const FULL_AT = 'bottleneckAt("networkOut")';
 const ONE_CARRIES = `throughput(3, ${FULL_AT})`;
 const NEEDED = `ceil(${OFFERED} / ${ONE_CARRIES})`;
 const gaugeThen = (name: string): string => `gauge("b1", "${name}", ${FULL_AT})`;
-const sentTo = (peers: string): string => `gaugePart("b1", "networkOut", "${peers}", ${FULL_AT})`;
+const sentTo = (peers: string): string => inKb(`gaugePart("b1", "networkOut", "${peers}", ${FULL_AT})`);
+const RECEIVED_KB = inKb('gauge("b2", "networkIn")');
 const AT_THE_LIMIT = { until: FULL_AT, shows: `bottleneck() == "networkOut" && ${COUNT} == 1` };
 
 const ADD_PARTITIONS = THREE_PARTITIONS.slice(1).map((replicas, i): Move => ({
@@ -71,8 +73,8 @@ export const loadPartitions: Lesson = {
         ko: '리더의 네트워크 송신',
         holds: OUT,
         reply: {
-          en: `Correct. Broker 1’s network out was {${gaugeThen('networkOut')}}% busy, with only {${ONE_CARRIES}} records per second.`,
-          ko: `맞습니다. 초당 레코드 {${ONE_CARRIES}}개만으로 브로커 1의 네트워크 송신 사용률이 {${gaugeThen('networkOut')}}%가 되었습니다.`,
+          en: `Correct. Broker 1’s network out carried {${inKb(gaugeThen('networkOut'))}} kB/s, for only {${ONE_CARRIES}} records per second.`,
+          ko: `맞습니다. 초당 레코드 {${ONE_CARRIES}}개만으로 브로커 1의 네트워크 송신이 {${inKb(gaugeThen('networkOut'))}} kB/s가 되었습니다.`,
           holds: OUT,
           at: 'gauge:networkOut@b1',
         },
@@ -82,8 +84,8 @@ export const loadPartitions: Lesson = {
         ko: '리더의 네트워크 수신',
         holds: `!${OUT} && ${wasBottleneck('networkIn')}`,
         reply: {
-          en: `Each record comes in once, so network in was only {${gaugeThen('networkIn')}}% busy. It goes out several times, which filled network out.`,
-          ko: `레코드는 한 번만 들어오므로 네트워크 수신의 사용률은 {${gaugeThen('networkIn')}}%에 그쳤습니다. 나갈 때는 여러 번이라 네트워크 송신이 가득 찼습니다.`,
+          en: `Each record comes in once, so network in carried only {${inKb(gaugeThen('networkIn'))}} kB/s. It goes out several times, which filled network out.`,
+          ko: `레코드는 한 번만 들어오므로 네트워크 수신은 {${inKb(gaugeThen('networkIn'))}} kB/s에 그쳤습니다. 나갈 때는 여러 번이라 네트워크 송신이 가득 찼습니다.`,
           holds: `${gaugeThen('networkIn')} < 50`,
           at: 'gauge:networkOut@b1',
         },
@@ -144,8 +146,8 @@ export const loadPartitions: Lesson = {
   solution: [setLoad(LOAD), ...ADD_PARTITIONS],
   explanation: [
     {
-      en: `A leader sends each record to every follower and every group. Broker 1 spent {${sentTo('followers')}}% of its network out on two followers, and {${sentTo('consumers')}}% on billing.`,
-      ko: `리더는 레코드를 모든 팔로워와 모든 그룹에 보냅니다. 브로커 1은 네트워크 송신의 {${sentTo('followers')}}%를 팔로워 둘에, {${sentTo('consumers')}}%를 billing에 썼습니다.`,
+      en: `A leader sends each record to every follower and every group. Broker 1 sent {${sentTo('followers')}} kB/s to its two followers, and {${sentTo('consumers')}} kB/s to billing.`,
+      ko: `리더는 레코드를 모든 팔로워와 모든 그룹에 보냅니다. 브로커 1은 팔로워 둘에 {${sentTo('followers')}} kB/s를, billing에 {${sentTo('consumers')}} kB/s를 보냈습니다.`,
       holds: `${sentTo('followers')} > ${sentTo('consumers')} && ${sentTo('consumers')} > 0`,
       at: 'gauge:networkOut@b1',
       replay: AT_THE_LIMIT,
@@ -157,8 +159,8 @@ export const loadPartitions: Lesson = {
       at: 'chart:throughput',
     },
     {
-      en: 'Replicas set the next limit. Every broker still receives every record, so broker 2’s network in is {gauge("b2", "networkIn")}% busy. More partitions cannot lower that, but more brokers can.',
-      ko: '다음 한계는 복제본이 정합니다. 여전히 모든 브로커가 모든 레코드를 받으므로 브로커 2의 네트워크 수신 사용률은 {gauge("b2", "networkIn")}%입니다. 이 값은 파티션이 아니라 브로커를 늘려야 낮아집니다.',
+      en: `Replicas set the next limit. Every broker still receives every record, so broker 2’s network in is at {${RECEIVED_KB}} of {${CARD_KB}} kB/s. More partitions cannot lower that, but more brokers can.`,
+      ko: `다음 한계는 복제본이 정합니다. 여전히 모든 브로커가 모든 레코드를 받으므로 브로커 2의 네트워크 수신은 {${CARD_KB}} kB/s 중 {${RECEIVED_KB}} kB/s입니다. 이 값은 파티션이 아니라 브로커를 늘려야 낮아집니다.`,
       holds: 'replicationFactor("orders") == brokerCount() && gauge("b2", "networkIn") > 55',
       at: 'gauge:networkIn',
     },
