@@ -3,12 +3,13 @@ import type { Command } from '../../engine/world/command.ts';
 import { isServing } from '../leading-replica.ts';
 import type { PartitionView, View } from '../view.ts';
 import type { Bottleneck } from './bottleneck.ts';
+import { bufferBytesFor, bufferConfigFor } from './buffer-size.ts';
 import type { LoadFigures, LoadSender, LoadView } from './load-view.ts';
 
 /** A change that is worth trying against a bottleneck. */
 export type Remedy = { readonly commands: readonly Command[] } & (
   | { readonly kind: 'batch' | 'partitions' | 'threads'; readonly count: number }
-  | { readonly kind: 'lz4' | 'reassign' | 'elect' }
+  | { readonly kind: 'lz4' | 'buffer' | 'reassign' | 'elect' }
   | { readonly kind: 'quota' | 'removeQuota'; readonly clientId: string }
   | { readonly kind: 'restart'; readonly brokerId: BrokerId }
   /** The page chooses the new machine's name and settings. */
@@ -33,18 +34,19 @@ export function remediesOf(
   const writers = view.producers.filter((producer) => producer.topic === topic).map(({ host }) => host);
   const senders = load.senders.filter(({ host }) => writers.includes(host));
   const partitions = view.partitions.filter((partition) => partition.topic === topic);
-  const batch = reconfigure(
-    senders,
-    ({ batchSizeBytes, bufferBytes }) => batchSizeBytes < FULL_BATCH_BYTES / 2 && bufferBytes >= 2 * FULL_BATCH_BYTES,
-    {
-      'batch.size': String(FULL_BATCH_BYTES),
-    },
+  const batch = reconfigure(senders, ({ batchSizeBytes, bufferBytes }) =>
+    batchSizeBytes < FULL_BATCH_BYTES / 2
+      ? { 'batch.size': String(FULL_BATCH_BYTES), ...bufferConfigFor(FULL_BATCH_BYTES, bufferBytes) }
+      : null,
   ).map((commands): Remedy => ({ kind: 'batch', count: FULL_BATCH_BYTES, commands }));
+  const buffer = reconfigure(senders, ({ batchSizeBytes, bufferBytes }) => {
+    const wanted = bufferBytesFor(batchSizeBytes, partitions.length);
+    return bufferBytes < wanted ? { 'buffer.memory': String(wanted) } : null;
+  }).map((commands): Remedy => ({ kind: 'buffer', commands }));
   const lz4 = (from: readonly string[]): readonly Remedy[] =>
-    reconfigure(senders, ({ codec }) => from.includes(codec), { 'compression.type': 'lz4' }).map((commands) => ({
-      kind: 'lz4',
-      commands,
-    }));
+    reconfigure(senders, ({ codec }) => (from.includes(codec) ? { 'compression.type': 'lz4' } : null)).map(
+      (commands) => ({ kind: 'lz4', commands }),
+    );
   const spread = [...restart(view), ...evenOut(view, partitions)];
   const grow: readonly Remedy[] =
     spread.length === 0 && partitions.every(({ adding }) => adding.length === 0)
@@ -68,7 +70,7 @@ export function remediesOf(
       case 'stalled':
         return restart(view);
       default:
-        return [...batch, ...spread, ...lz4(['none'])];
+        return [...batch, ...buffer, ...spread, ...lz4(['none'])];
     }
   };
   return remedies().slice(0, MAX_REMEDIES);
@@ -77,12 +79,12 @@ export function remediesOf(
 /** Returns one list of commands that gives some producers new configs, or none if no producer needs them. */
 function reconfigure(
   senders: readonly LoadSender[],
-  needs: (configs: LoadSender['configs']) => boolean,
-  configs: Readonly<Record<string, string>>,
+  changeOf: (configs: LoadSender['configs']) => Readonly<Record<string, string>> | null,
 ): readonly (readonly Command[])[] {
-  const commands = senders
-    .filter((sender) => needs(sender.configs))
-    .map(({ host }): Command => ({ type: 'alterProducer', client: host, configs }));
+  const commands = senders.flatMap((sender): Command[] => {
+    const configs = changeOf(sender.configs);
+    return configs === null ? [] : [{ type: 'alterProducer', client: sender.host, configs }];
+  });
   return commands.length === 0 ? [] : [commands];
 }
 

@@ -23,6 +23,7 @@ export function senderConfigsOf(runner: Runner): SenderConfigs | null {
     acks,
     isIdempotent: idempotence,
     isTransactional: transactionalId !== null,
+    ...(runner.environment.spec.profile.hardware !== null && { isUnderLoad: true }),
     recordsPerSecond: program.kind === 'producer' ? config.workload.recordsPerSecond : null,
   };
 }

@@ -45,6 +45,8 @@ export interface SenderConfigs {
   readonly acks: -1 | 0 | 1;
   readonly isIdempotent: boolean;
   readonly isTransactional: boolean;
+  /** This is set if the cluster's machines have limits. */
+  readonly isUnderLoad?: true;
   /** This is null for a processor, which sends what it reads. */
   readonly recordsPerSecond: number | null;
 }

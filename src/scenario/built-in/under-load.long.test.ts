@@ -38,13 +38,15 @@ const THREE_LEADERS: Command = {
 };
 
 test.each(['kraft', 'zookeeper'] as const)(
-  'one buffer.memory leads past every bottleneck without a failure (%s)',
+  'the storyboard’s changes lead past every bottleneck without a failure (%s)',
   (mode) => {
     const measure = start(underLoad(mode));
     const light = measure(0);
     expect([light.limit, Math.round(light.rate)]).toEqual(['none', 3]);
     expect(measure(5000, alter({ workload: { recordsPerSecond: 60 } })).limit).toBe('requestThreads');
-    expect(measure(20_000, alter({ configs: { 'batch.size': '16384' } })).limit).toBe('networkOut');
+    expect(measure(8000, alter({ configs: { 'batch.size': '16384', 'buffer.memory': '131072' } })).limit).toBe(
+      'networkOut',
+    );
     expect(measure(15_000, THREE_LEADERS).limit).toBe('none');
     const gzip = alter({ workload: { recordsPerSecond: 400 }, configs: { 'compression.type': 'gzip' } });
     expect(measure(10_000, gzip).limit).toBe('producerCpu');

@@ -1,4 +1,5 @@
 import type { ClusterMode, Scenario } from '../../engine/world/scenario.ts';
+import { bufferBytesFor } from '../../projection/load/buffer-size.ts';
 import {
   LIGHT_LOAD,
   SMALL_BROKER_CONFIGS,
@@ -11,16 +12,12 @@ import {
 /** By then the group is reading, and the figures are steady. */
 const TIMES = { openMs: 12_000, untilMs: 60_000 };
 const BATCH_BYTES = 16_384;
-/**
- * With fewer batches, three leaders would wait for the producer instead of filling their networks. Each further one makes
- * an unbatched producer take two seconds longer to flush its buffer when a config changes.
- */
-const MIN_BUFFERED_BATCHES = 8;
-const BUFFERED_BATCHES_PER_PARTITION = 3;
+/** An unbatched producer takes four seconds to flush this when a config changes. Choosing a larger batch raises it. */
+const UNBATCHED_BUFFER_BYTES = 32_768;
 
 /** Returns what "Put it under load" opens: one partition on small machines, and a light load that is not batched. */
 export function underLoad(mode: ClusterMode): Scenario {
-  const configs = { 'batch.size': '0', 'buffer.memory': String(MIN_BUFFERED_BATCHES * BATCH_BYTES) };
+  const configs = { 'batch.size': '0', 'buffer.memory': String(UNBATCHED_BUFFER_BYTES) };
   return {
     format: 1,
     name: 'under-load',
@@ -36,8 +33,7 @@ export function underLoad(mode: ClusterMode): Scenario {
 /** Moves a new cluster to small machines, and gives its clients a light load and the buffers that suit them. */
 export function onSmallMachines({ cluster, ...scenario }: Scenario): Scenario {
   const partitionCount = cluster.topics.reduce((sum, topic) => sum + topic.partitionCount, 0);
-  const batchCount = Math.max(MIN_BUFFERED_BATCHES, BUFFERED_BATCHES_PER_PARTITION * partitionCount);
-  const buffer = { 'buffer.memory': String(batchCount * BATCH_BYTES) };
+  const buffer = { 'buffer.memory': String(bufferBytesFor(BATCH_BYTES, partitionCount)) };
   return {
     ...scenario,
     cluster: {

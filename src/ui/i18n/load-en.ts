@@ -166,6 +166,7 @@ export const loadEn = {
     partitions: (count: number) => `Use ${count} partitions`,
     threads: (count: number) => `Use ${count} request threads`,
     lz4: 'Compress with lz4',
+    buffer: 'Raise buffer.memory',
     reassign: 'Spread the replicas evenly',
     elect: 'Elect the preferred leaders',
     quota: (clientId: string) => `Give ${clientId} a quota`,

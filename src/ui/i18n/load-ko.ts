@@ -151,6 +151,7 @@ export const loadKo: Widened<typeof loadEn> = {
     partitions: (count) => `파티션 ${count}개 사용`,
     threads: (count) => `요청 처리 스레드 ${count}개 사용`,
     lz4: 'lz4로 압축',
+    buffer: 'buffer.memory 늘리기',
     reassign: '복제본 고르게 재할당',
     elect: '선호 리더 선출',
     quota: (clientId) => `${clientId}에 할당량(quota) 설정`,

@@ -115,6 +115,7 @@ export const producerEn = {
     applyAndRestart: 'Apply and restart the producer',
     notANumber: 'Enter a number, such as 4 or 0.5.',
     notAWholeNumber: 'Enter a whole number, without a unit.',
+    impliesBuffer: (config: string) => `This also sets ${config}, so that the buffer holds several batches.`,
     implies: (configs: string) =>
       `This also sets ${configs}, because idempotence needs acks=all and at most 5 requests in flight.`,
     troubles: {

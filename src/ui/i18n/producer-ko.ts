@@ -100,6 +100,7 @@ export const producerKo: PanelStrings['producer'] = {
     applyAndRestart: '적용하고 프로듀서 재시작',
     notANumber: '4나 0.5 같은 숫자를 입력하세요.',
     notAWholeNumber: '단위 없이 정수를 입력하세요.',
+    impliesBuffer: (config) => `버퍼에 배치가 여러 개 들어가도록 ${config}도 함께 설정합니다.`,
     implies: (configs) =>
       `${configs} 설정도 함께 바꿉니다. 멱등성을 쓰려면 acks=all이고 응답을 기다리는 요청이 5개 이하여야 합니다.`,
     troubles: {

@@ -90,7 +90,7 @@ test('a replaying group reads from the disk, and its quota shows without red', a
   await page.send({
     type: 'alterProducer',
     client: 'producer-1',
-    configs: { 'batch.size': '16384' },
+    configs: { 'batch.size': '16384', 'buffer.memory': '131072' },
     workload: { recordsPerSecond: 25 },
   });
   await page.play(60_000);

@@ -121,7 +121,10 @@ function SettingForm({ name, host, configs, onDone }: ConfigChipProps & { readon
         ) : null}
       </div>
       <p id={noteId} className={warning === null ? undefined : 'bad'} role={warning === null ? undefined : 'alert'}>
-        {warning ?? (implied.length === 0 ? null : strings.implies(implied.join(', ')))}
+        {warning ??
+          (implied.length === 0
+            ? null
+            : (name === 'batch.size' ? strings.impliesBuffer : strings.implies)(implied.join(', ')))}
       </p>
       <button type="submit" className="btn pri">
         {name === 'rate' ? strings.apply : strings.applyAndRestart}

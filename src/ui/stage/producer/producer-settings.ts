@@ -2,6 +2,7 @@ import { COMPARED_CODECS } from '../../../app/codecs/codec-facts.ts';
 import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { drawnSender } from '../../../app/store/shown-producer.ts';
 import type { Command } from '../../../engine/world/command.ts';
+import { bufferConfigFor } from '../../../projection/load/buffer-size.ts';
 import type { SenderConfigs } from '../../../projection/producer/sender-view.ts';
 import { ACKS_VALUES } from '../../messages/producer-commands.ts';
 
@@ -41,12 +42,16 @@ const IN_FLIGHT = 'max.in.flight.requests.per.connection';
 /** Idempotence requires acks=all and at most this many requests in flight. */
 const IDEMPOTENT_IN_FLIGHT = 5;
 
-/** Returns the other configs that must change with one, because Kafka rejects idempotence without its conditions. */
+/**
+ * Returns the other configs that must change with one. Kafka rejects idempotence without its conditions, and under load
+ * a buffer of one or two batches would hide every other limit.
+ */
 export function impliedConfigs(
   name: SettingName,
   value: string,
-  { isIdempotent, acks, maxInFlight }: SenderConfigs,
+  { isIdempotent, acks, maxInFlight, bufferBytes, isUnderLoad }: SenderConfigs,
 ): Readonly<Record<string, string>> {
+  if (name === 'batch.size') return isUnderLoad === true ? bufferConfigFor(Number(value), bufferBytes) : {};
   const forbidsIdempotence =
     name === 'acks' ? value !== 'all' : name === IN_FLIGHT && Number(value) > IDEMPOTENT_IN_FLIGHT;
   if (forbidsIdempotence) return isIdempotent ? { 'enable.idempotence': 'false' } : {};
