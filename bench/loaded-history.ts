@@ -1,4 +1,5 @@
 import { WRITE_BUDGET_BYTES, writtenBytes } from '../src/app/memory-budget.ts';
+import { newLoadHistory } from '../src/projection/load/load-history.ts';
 import { programsOf } from '../src/engine/world/new-world.ts';
 import { applyDelta } from '../src/projection/apply-delta.ts';
 import { EMPTY_VIEW } from '../src/projection/view.ts';
@@ -33,7 +34,7 @@ export function measureLoadedHistory(): Measurement[] {
   const conductor = directPort<FromHistory, ToHistory>((message) => {
     if (message.type === 'failed') throw new Error(message.stack);
   });
-  serveHistory(conductor.port, new RunPublisher(page.port, watchedPanels), { codecs, programsOf });
+  serveHistory(conductor.port, new RunPublisher(page.port, watchedPanels, newLoadHistory), { codecs, programsOf });
   const scenario = heaviestLessonScenario();
   const commands = scenario.commands.map(({ atMs, command }) => ({ atUs: atMs * 1000, command }));
   conductor.send({ type: 'open', request: 1, line: 0, scenario, seed: 1, commands, atUs: OPENS_US });

@@ -51,6 +51,24 @@ const MAX_SECONDS = 3600;
 
 const endOf = ({ sample }: Second): InstantUs => sample.atUs;
 
+/** Starts to measure a world, or returns null if its machines have no limits. */
+export function newLoadHistory(world: World): LoadHistory | null {
+  if (world.profile.machine.hardware === null) return null;
+  const point = { atUs: world.nowUs, offeredPerSecond: 0, acknowledgedPerSecond: 0, latencyMs: null };
+  const [sample, timer] = [sampleLoad(world), newRequestTimer(world)];
+  return new LoadHistory([
+    {
+      sample,
+      traffic: newTraffic(),
+      inProgress: trafficInProgress(world),
+      acknowledged: [],
+      timer,
+      steady: NO_BOTTLENECK,
+      point,
+    },
+  ]);
+}
+
 /** Measures a run with hardware at every whole second. */
 export class LoadHistory {
   /** The first marks the start, and has no measurement. */
@@ -60,35 +78,17 @@ export class LoadHistory {
   private acknowledged: AcknowledgedRequest[] = [];
   private shown: { readonly second: Second; readonly view: Omit<LoadView, 'changes' | 'senders'> } | null = null;
 
-  private constructor(seconds: Second[]) {
+  constructor(seconds: Second[]) {
     const { timer, sample } = required(seconds.at(-1), 'a first sample');
     this.seconds = seconds;
     this.timer = copyRequestTimer(timer, sample.atUs);
-  }
-
-  /** Starts to measure a world, or returns null if its machines have no limits. */
-  static of(world: World): LoadHistory | null {
-    if (world.profile.machine.hardware === null) return null;
-    const point = { atUs: world.nowUs, offeredPerSecond: 0, acknowledgedPerSecond: 0, latencyMs: null };
-    const [sample, timer] = [sampleLoad(world), newRequestTimer(world)];
-    return new LoadHistory([
-      {
-        sample,
-        traffic: newTraffic(),
-        inProgress: trafficInProgress(world),
-        acknowledged: [],
-        timer,
-        steady: NO_BOTTLENECK,
-        point,
-      },
-    ]);
   }
 
   /** Returns the history of a branch that starts at `atUs`. It replays the second in progress. */
   fork(replayer: RunReplayer, atUs: InstantUs): LoadHistory | null {
     const seconds = this.seconds.slice(0, countBelow(this.seconds, endOf, atUs + 1));
     const last = seconds.at(-1);
-    if (last === undefined) return LoadHistory.of(replayer.worldAt(atUs));
+    if (last === undefined) return newLoadHistory(replayer.worldAt(atUs));
     const branch = new LoadHistory(seconds);
     if (endOf(last) === atUs) return branch;
     const world = replayer.worldAt(endOf(last));

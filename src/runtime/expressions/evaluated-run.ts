@@ -1,4 +1,5 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
+import { newLoadHistory } from '../../projection/load/load-history.ts';
 import type { Packet, TraceRecord } from '../../engine/machine/contract.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { Scenario, TimedCommand } from '../../engine/world/scenario.ts';
@@ -36,7 +37,7 @@ export class EvaluatedRun {
   static start(scenario: Scenario, seed: number, openedUs: InstantUs = 0): EvaluatedRun {
     const line = new BranchHistory(newWorld(scenario, seed, { codecs }));
     const commands = scenario.commands.toSorted((a, b) => a.atMs - b.atMs);
-    const run = new EvaluatedRun(line, new RecordedRun(line, null), openedUs, commands);
+    const run = new EvaluatedRun(line, new RecordedRun(line, null, { newLoadHistory }), openedUs, commands);
     run.runTo(openedUs);
     return run;
   }

@@ -15,7 +15,7 @@ import type { EventView, MessagesWatch, View } from '../../projection/view.ts';
 import { ComparedBranchRunner } from '../history/compared-branch.ts';
 import type { FromViewPort, SeekTarget, ToViewPort } from '../api/messages.ts';
 import { WatchedReadings } from '../expressions/readings.ts';
-import { RecordedRun } from '../history/recorded-run.ts';
+import { RecordedRun, type RecordingOptions } from '../history/recorded-run.ts';
 import { BranchView, ViewDiffer } from '../history/branch-view.ts';
 import type { watchedPanels, WatchedPanels } from './watched-panels.ts';
 import { isStop } from '../../projection/event-classes.ts';
@@ -36,6 +36,7 @@ export class RunPublisher implements HistoryObserver {
   readonly samples = { everyUs: SAMPLE_US, take: (world: World): void => this.open().recorded.sample(world) };
   private readonly port: Port<FromViewPort, ToViewPort>;
   private readonly createPanels: typeof watchedPanels;
+  private readonly newLoadHistory: RecordingOptions['newLoadHistory'];
   /** This is null until a panel sends its first message. */
   private panels: WatchedPanels | null = null;
   private focus: WatchedFocus | null = null;
@@ -57,7 +58,12 @@ export class RunPublisher implements HistoryObserver {
   /** The messages of the view that is being published. */
   private batch: FromViewPort[] | null = null;
 
-  constructor(port: Port<FromViewPort, ToViewPort>, createPanels: typeof watchedPanels) {
+  constructor(
+    port: Port<FromViewPort, ToViewPort>,
+    createPanels: typeof watchedPanels,
+    newLoadHistory?: RecordingOptions['newLoadHistory'],
+  ) {
+    this.newLoadHistory = newLoadHistory;
     this.port = port;
     this.createPanels = createPanels;
     this.story = new StoryPublisher(
@@ -69,7 +75,8 @@ export class RunPublisher implements HistoryObserver {
 
   opened(line: BranchHistory, from: BranchHistory | null, shownUs: InstantUs = 0): void {
     const shared = from === null ? null : (this.recordings.get(from) ?? null);
-    const recorded = this.recordings.get(line) ?? new RecordedRun(line, shared, shownUs);
+    const recorded =
+      this.recordings.get(line) ?? new RecordedRun(line, shared, { shownUs, newLoadHistory: this.newLoadHistory });
     this.recordings.set(line, recorded);
     this.switchTo(line, recorded);
   }

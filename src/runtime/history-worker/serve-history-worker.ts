@@ -13,6 +13,7 @@ import { CLIENT_PROGRAMS } from '../../engine/machine/programs/clients.ts';
 import type { ProgramGroup, Programs } from '../../engine/machine/process-kinds.ts';
 
 const ZSTD = lazyCode(loadCodecs);
+const LOAD = lazyCode(async () => (await import('../../projection/load/load-history.ts')).newLoadHistory);
 const PANELS = lazyCode(async () => (await import('./watched-panels.ts')).watchedPanels);
 
 /** The parts of the Worker scope that the history Worker uses. */
@@ -43,6 +44,7 @@ export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToH
     const show = new RunPublisher(
       withLazyCode(view, (request) => (needsPanels(request) ? [PANELS] : null), die),
       (...args) => PANELS.get()(...args),
+      (world) => (world.scenario.cluster.hardware === undefined ? null : LOAD.get()(world)),
     );
     // The channel buffers messages until a listener is attached.
     codecsFor({ usesZstd: false })
@@ -56,7 +58,12 @@ function neededByRun(message: ToHistory): LazyCode<unknown>[] {
   if (message.type === 'advance' && !PANELS.isLoaded()) void Promise.allSettled([PANELS.load()]);
   if (message.type === 'advance' || message.type === 'mark') return [];
   const usesZooKeeper = message.type === 'open' && message.scenario.cluster.mode === 'zookeeper';
-  return [...(usesZooKeeper ? [LAZY_PROGRAMS.zookeeper] : []), ...(mentionsZstd(message) ? [ZSTD] : [])];
+  const hasHardware = message.type === 'open' && message.scenario.cluster.hardware !== undefined;
+  return [
+    ...(usesZooKeeper ? [LAZY_PROGRAMS.zookeeper] : []),
+    ...(hasHardware ? [LOAD] : []),
+    ...(mentionsZstd(message) ? [ZSTD] : []),
+  ];
 }
 
 /** The programs of a first visit come with this Worker, so that their download does not wait for the run to open. */

@@ -15,7 +15,7 @@ import { CommitHistory, type CommitLookup } from '../../projection/commit-histor
 import { ProcessingHistory } from '../../projection/processing/processing-history.ts';
 import { RecordHistory } from '../../projection/records/record-history.ts';
 import { CrossZoneMeter } from '../../projection/cross-zone-traffic.ts';
-import { LoadHistory } from '../../projection/load/load-history.ts';
+import type { LoadHistory } from '../../projection/load/load-history.ts';
 import { ShareHistory } from '../../projection/share-groups/share-history.ts';
 import { ProcessLogs } from '../../projection/logs/process-logs.ts';
 
@@ -49,6 +49,14 @@ export interface LateStart {
   readonly maxVisibleRecords: number;
 }
 
+export interface RecordingOptions {
+  /** The time at which a branch that starts at zero is first displayed. */
+  readonly shownUs?: InstantUs;
+  readonly maxRecords?: number;
+  /** Starts to measure a run with hardware. The caller passes it, so that a first visit need not download it. */
+  readonly newLoadHistory?: ((world: World) => LoadHistory | null) | undefined;
+}
+
 /**
  * Records a branch's output as its head advances. Every item is timestamped, so the data for any earlier time is a
  * prefix.
@@ -77,21 +85,17 @@ export class RecordedRun {
   private readonly maxVisibleRecords: number = Infinity;
   private past: ClientsSnapshot | null = null;
 
-  /**
-   * `from` is the recording of the parent branch, whose history this one shares. A branch that starts at time zero is
-   * first displayed at `shownUs`.
-   */
+  /** `from` is the recording of the parent branch, whose history this one shares. */
   constructor(
     line: BranchHistory,
     from: RecordedRun | LateStart | null,
-    shownUs: InstantUs = 0,
-    maxRecords = MAX_RECORDS,
+    { shownUs = 0, maxRecords = MAX_RECORDS, newLoadHistory }: RecordingOptions = {},
   ) {
     const isFork = from instanceof RecordedRun;
     this.maxRecords = isFork ? from.maxRecords : maxRecords;
     const { nowUs } = line.world;
     this.crossZone = new CrossZoneMeter(line.world, isFork ? from.crossZone : undefined);
-    this.load = isFork ? (from.load?.fork(line.again(), nowUs) ?? null) : LoadHistory.of(line.world);
+    this.load = isFork ? (from.load?.fork(line.again(), nowUs) ?? null) : (newLoadHistory?.(line.world) ?? null);
     this.shares = new ShareHistory(nowUs, isFork ? from.shares : undefined);
     this.logs = isFork ? from.logs.fork(nowUs) : new ProcessLogs();
     this.commits = new CommitHistory(line.world, isFork ? from.commits : undefined);

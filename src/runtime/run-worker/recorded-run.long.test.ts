@@ -15,7 +15,7 @@ const SECOND_US = 1_000_000;
 /** Creates a recorded branch, plus an incrementally built client history for comparison. */
 function recording(line: BranchHistory, from: RecordedRun | null, shownUs = 0, maxRecords?: number) {
   const { world } = line;
-  const recorded = new RecordedRun(line, from, shownUs, maxRecords);
+  const recorded = new RecordedRun(line, from, { shownUs, ...(maxRecords !== undefined && { maxRecords }) });
   const clients = newClientsHistory();
   const sink = {
     trace: (record: TraceRecord): void => {

@@ -1,4 +1,5 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
+import { newLoadHistory } from '../../projection/load/load-history.ts';
 import { checkpointWorld, restoreWorld, type WorldCheckpoint } from '../../engine/world/world.ts';
 import { nextCommandId, type IssuedCommand, type World } from '../../engine/world/world-state.ts';
 import { newRing, pushToRing } from '../../projection/clients/ring.ts';
@@ -73,7 +74,7 @@ export class HistoryWindow {
       permittedLosses: () => checkerState.permittedLosses,
     };
     const start = { checker, visibleRecords: this.visibleRecords.items, maxVisibleRecords: MAX_VISIBLE_RECORDS };
-    return new RecordedRun(this.live, start, 0, MAX_PAGE_RECORDS);
+    return new RecordedRun(this.live, start, { maxRecords: MAX_PAGE_RECORDS, newLoadHistory });
   }
 
   private slide(): void {
