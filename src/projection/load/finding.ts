@@ -145,14 +145,13 @@ const MAX_IMBALANCE = 1.8;
 /** Counts the copies that leaders send of each record, or returns null unless they all get about the same. */
 function copiesOf({ links, brokers, consumers }: LoadFigures, hosts: readonly HostName[], parts: readonly GaugePart[]) {
   const ids = brokers.filter(({ host }) => hosts.includes(host)).map(({ brokerId }) => brokerId);
-  const countOf = (kind: GaugePart['kind']): number => {
+  const countsOf = (kind: GaugePart['kind']): readonly number[] => {
     const own = links.filter((link) => link.kind === kind && ids.includes(link.brokerId));
-    return Math.max(
-      0,
-      ...[...Map.groupBy(own, ({ key, brokerId }) => `${key} ${brokerId}`).values()].map(({ length }) => length),
-    );
+    return [...Map.groupBy(own, ({ key, brokerId }) => `${key} ${brokerId}`).values()].map(({ length }) => length);
   };
-  const [followerCount, readerCount] = [countOf('followers'), countOf('consumers')];
+  const [followerCount, readerCount] = [Math.max(0, ...countsOf('followers')), Math.max(0, ...countsOf('consumers'))];
+  // While a broker is down, some of a leader's partitions have fewer followers.
+  if (countsOf('followers').some((count) => count < followerCount)) return null;
   const [followers, readers] = [useOfPart(parts, 'followers'), useOfPart(parts, 'consumers')];
   const ratio = followerCount === 0 || readerCount === 0 ? 1 : followers / followerCount / (readers / readerCount);
   const isReplaying = consumers.some(({ isHeldBack, bytesPerSecond }) => isHeldBack && bytesPerSecond > 0);

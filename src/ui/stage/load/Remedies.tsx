@@ -28,7 +28,7 @@ export function Remedies({ onAct }: { readonly onAct?: () => void }) {
         <button
           key={remedy.kind}
           type="button"
-          className="btn small"
+          className="btn"
           {...guard(remedy.commands[0] ?? 'admin')}
           onClick={() => {
             apply(playground, view, remedy, client);
