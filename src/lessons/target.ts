@@ -1,6 +1,6 @@
 import { CODEC_NAMES } from '../engine/kernel/codecs.ts';
 import { brokerHost } from '../engine/metadata/hosts.ts';
-import type { BrokerResource } from '../projection/load/load-view.ts';
+import type { BrokerResource } from '../projection/load-view.ts';
 import { brokerById } from '../projection/lookup.ts';
 import { linkSubject, type ReportSubject } from '../projection/story/narration/report-subject.ts';
 import type { View } from '../projection/view.ts';

@@ -27,7 +27,7 @@ import type { ShareGroupView } from './share-groups-view.ts';
 import type { ApplicationsView } from './applications-view.ts';
 import type { IssuedCommandsView } from './issued-commands.ts';
 import { type LocalizedText, inOneLanguage } from '../engine/kernel/language.ts';
-import type { LoadView } from './load/load-view.ts';
+import type { LoadView } from './load-view.ts';
 import type { NetworkView } from './network-view.ts';
 
 /**

@@ -6,7 +6,8 @@ import type { TimedCommand } from '../../engine/world/scenario.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { loadedScenario, STEADY_MS, type LoadedCluster } from '../../testing/loaded-cluster.ts';
 import { seedCount } from '../../testing/sweep/seeds.ts';
-import { findBottleneck, type Bottleneck } from './bottleneck.ts';
+import { findBottleneck } from './bottleneck.ts';
+import type { Bottleneck } from '../load-view.ts';
 import { sampleLoad } from './load-sample.ts';
 import { measureLoad, type LoadMeasurement } from './measure-load.ts';
 

@@ -1,16 +1,7 @@
 import type { HostName } from '../../engine/kernel/units.ts';
 import type { Limit } from '../../engine/world/claim.ts';
+import type { Bottleneck } from '../load-view.ts';
 import type { BrokerLoad, ConsumerLoad, Gauge, LoadMeasurement, ProducerLoad } from './measure-load.ts';
-
-/** What holds a client back. A producer's limit comes before a consumer's. */
-export interface Bottleneck {
-  readonly limit: Exclude<Limit, 'none'>;
-  /** The machines that have the resource, or at which the records wait. For a quota, this is the client. */
-  readonly hosts: readonly HostName[];
-  readonly client: HostName;
-  /** The other limits that the client has reached, or nearly reached. Lifting the first alone may then change little. */
-  readonly tiedWith: readonly Limit[];
-}
 
 /**
  * A resource that is busy for this part of the time is full. With acks=all, even the resource that limits the rate

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { arithmeticOf } from './finding.ts';
-import type { BrokerLoadView, GaugePart, LinkLoadView, LoadFigures } from './load-view.ts';
+import type { BrokerLoadView, GaugePart, LinkLoadView, LoadFigures } from '../load-view.ts';
 
 const IDLE = { use: 0, parts: [] };
 
@@ -20,8 +20,14 @@ function ofFullCard(uses: Partial<Record<GaugePart['kind'], number>>, ...names: 
   });
   const bottleneck = { limit: 'networkOut', hosts: ['b1'], client: 'p', tiedWith: [] } as const;
   const figures: LoadFigures = {
-    ...{ atUs: 0, brokers: [broker], producers: [], consumers: [], links },
-    ...{ bottleneck, isSteady: true, acknowledgment: null },
+    atUs: 0,
+    brokers: [broker],
+    producers: [],
+    consumers: [],
+    links,
+    bottleneck,
+    isSteady: true,
+    acknowledgment: null,
   };
   return arithmeticOf(figures, bottleneck, { networkBytesPerSecond: 100_000 });
 }

@@ -1,14 +1,14 @@
 import type { Hardware } from '../../engine/kernel/hardware.ts';
 import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
-import type { Bottleneck } from './bottleneck.ts';
 import {
+  type Bottleneck,
   BROKER_RESOURCES,
   type BrokerLoadView,
   type BrokerResource,
   type GaugePart,
   type GaugeView,
   type LoadFigures,
-} from './load-view.ts';
+} from '../load-view.ts';
 
 /** The figures that show why a resource is full, or what a client waits for. With several brokers, they are means. */
 export type Arithmetic =
@@ -73,7 +73,7 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
       const { use, parts } = meanGauge(brokers, limit);
       const card = { use, capacityBytesPerSecond: hardware.networkBytesPerSecond ?? 0 };
       const [move] = brokers
-        .map(({ brokerId, gauges }) => ({ brokerId, use: useOfPart(gauges[limit].parts, 'move') }))
+        .map(({ brokerId, gauges }) => ({ brokerId, use: shareOfPart(gauges[limit].parts, 'move') }))
         .toSorted((a, b) => b.use - a.use);
       if (move !== undefined && move.use > 0) return { kind: 'move', ...card, ...move };
       const copies = limit === 'networkOut' ? copiesOf(figures, hosts, parts) : null;
@@ -92,7 +92,7 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
     case 'disk': {
       const { parts } = meanGauge(brokers, 'disk');
       const readers = figures.consumers.filter(({ readsFromDisk }) => readsFromDisk).map(({ host }) => host);
-      return { kind: 'disk', writing: useOfPart(parts, 'writing'), reading: useOfPart(parts, 'reading'), readers };
+      return { kind: 'disk', writing: shareOfPart(parts, 'writing'), reading: shareOfPart(parts, 'reading'), readers };
     }
     case 'producerCpu':
       return perRecord(limit, producer?.cpuUse, producer?.acknowledgedPerSecond);
@@ -125,7 +125,7 @@ export function busiestGauge(brokers: readonly BrokerLoadView[]): (GaugeId & { r
   return all.toSorted((a, b) => b.use - a.use)[0] ?? null;
 }
 
-export function useOfPart(parts: readonly GaugePart[], kind: GaugePart['kind']): number {
+export function shareOfPart(parts: readonly GaugePart[], kind: GaugePart['kind']): number {
   return parts.find((part) => part.kind === kind)?.use ?? 0;
 }
 
@@ -152,7 +152,7 @@ function copiesOf({ links, brokers, consumers }: LoadFigures, hosts: readonly Ho
   const [followerCount, readerCount] = [Math.max(0, ...countsOf('followers')), Math.max(0, ...countsOf('consumers'))];
   // While a broker is down, some of a leader's partitions have fewer followers.
   if (countsOf('followers').some((count) => count < followerCount)) return null;
-  const [followers, readers] = [useOfPart(parts, 'followers'), useOfPart(parts, 'consumers')];
+  const [followers, readers] = [shareOfPart(parts, 'followers'), shareOfPart(parts, 'consumers')];
   const ratio = followerCount === 0 || readerCount === 0 ? 1 : followers / followerCount / (readers / readerCount);
   const isReplaying = consumers.some(({ isHeldBack, bytesPerSecond }) => isHeldBack && bytesPerSecond > 0);
   const isEven = !isReplaying && ratio < MAX_IMBALANCE && ratio > 1 / MAX_IMBALANCE;

@@ -7,7 +7,7 @@ import type {
   GaugeView,
   LoadFigures,
   ProducerLoadView,
-} from './load-view.ts';
+} from '../load-view.ts';
 import type { BrokerLoad, ConsumerLoad, LoadMeasurement, ProducerLoad } from './measure-load.ts';
 import type { LinkTraffic, Traffic } from './traffic.ts';
 
@@ -65,12 +65,12 @@ function brokerFigures(
     threadCount,
     gauges: {
       networkIn: divided(receivedUse, cardParts(incoming, traffic.receivedBytes.get(host))),
-      networkOut: divided(useOf(load, host, 'networkOut'), cardParts(outgoing, traffic.sentBytes.get(host))),
-      disk: divided(useOf(load, host, 'disk'), [
+      networkOut: divided(busyShareOf(load, host, 'networkOut'), cardParts(outgoing, traffic.sentBytes.get(host))),
+      disk: divided(busyShareOf(load, host, 'disk'), [
         { kind: 'writing', weight: shares.diskWriteUs },
         { kind: 'reading', weight: shares.diskReadUs },
       ]),
-      requestThreads: divided(useOf(load, host, 'requestThreads'), [
+      requestThreads: divided(busyShareOf(load, host, 'requestThreads'), [
         { kind: 'requests', weight: shares.threadsUs - shares.threadsDiskWaitUs },
         { kind: 'diskWait', weight: shares.threadsDiskWaitUs },
       ]),
@@ -110,7 +110,7 @@ function producerFigures({ load, traffic }: MeasuredInterval, producer: Producer
     failedPerSecond,
     bytesPerRecord: recordCount <= 0 ? null : bytesOf(links) / recordCount,
     recordsPerRequest: recordCount <= 0 ? null : recordCount / (traffic.produceCounts.get(host) ?? 1),
-    cpuUse: useOf(load, host, 'producerCpu'),
+    cpuUse: busyShareOf(load, host, 'producerCpu'),
     bufferWaitShare,
     bufferUse: producer.bufferUse,
     quota: producer.quota,
@@ -126,7 +126,7 @@ function consumerFigures({ load, traffic, seconds }: MeasuredInterval, consumer:
     host,
     consumedPerSecond,
     bytesPerSecond: bytesOf(links) / seconds,
-    processingUse: useOf(load, host, 'consumerProcessing'),
+    processingUse: busyShareOf(load, host, 'consumerProcessing'),
     quota: consumer.quota,
     lag,
     isHeldBack,
@@ -136,7 +136,7 @@ function consumerFigures({ load, traffic, seconds }: MeasuredInterval, consumer:
   };
 }
 
-function useOf({ gauges }: LoadMeasurement, host: HostName, resource: Resource): number {
+function busyShareOf({ gauges }: LoadMeasurement, host: HostName, resource: Resource): number {
   return gauges.find((gauge) => gauge.host === host && gauge.resource === resource)?.use ?? 0;
 }
 

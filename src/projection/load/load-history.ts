@@ -18,7 +18,7 @@ import {
   type LoadPoint,
   type LoadSender,
   type LoadView,
-} from './load-view.ts';
+} from '../load-view.ts';
 import { measureLoad } from './measure-load.ts';
 import {
   copyRequestTimer,

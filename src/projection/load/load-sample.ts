@@ -13,12 +13,7 @@ import { brokerHost } from '../../engine/metadata/hosts.ts';
 import type { NetworkClientState } from '../../engine/network-client/network-client.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { leadersOf, runningBrokers } from '../leaders.ts';
-
-/** The quota that applies to a client on each broker, which is null if there is none. */
-export interface ClientQuotaView {
-  readonly clientId: string;
-  readonly bytesPerSecond: number | null;
-}
+import type { ClientQuotaView } from '../load-view.ts';
 
 /** The counters of the running brokers, producers and consumers at one time. Two samples give a measurement. */
 export interface LoadSample {

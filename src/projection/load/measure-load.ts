@@ -1,13 +1,7 @@
 import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { Resource } from '../../engine/world/claim.ts';
-import type {
-  BrokerSample,
-  ClientQuotaView,
-  ConsumerSample,
-  LoadSample,
-  MachineSample,
-  ProducerSample,
-} from './load-sample.ts';
+import type { BrokerSample, ConsumerSample, LoadSample, MachineSample, ProducerSample } from './load-sample.ts';
+import type { ClientQuotaView } from '../load-view.ts';
 
 /** The use of the machines and the progress of the clients between two samples. */
 export interface LoadMeasurement {

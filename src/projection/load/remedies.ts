@@ -2,9 +2,8 @@ import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { isServing } from '../leading-replica.ts';
 import type { PartitionView, View } from '../view.ts';
-import type { Bottleneck } from './bottleneck.ts';
 import { bufferBytesFor, bufferConfigFor } from './buffer-size.ts';
-import type { LoadFigures, LoadSender, LoadView } from './load-view.ts';
+import type { Bottleneck, LoadFigures, LoadSender, LoadView } from '../load-view.ts';
 
 /** A change that is worth trying against a bottleneck. */
 export type Remedy = { readonly commands: readonly Command[] } & (

@@ -11,7 +11,7 @@ import { instantOfDate } from '../clock.ts';
 import { requestWith } from '../metrics/count-packets.ts';
 import { NO_REQUESTS } from '../metrics/request-times.ts';
 import { batchesIn } from '../packet-batches.ts';
-import type { AcknowledgmentTimes } from './load-view.ts';
+import type { AcknowledgmentTimes } from '../load-view.ts';
 
 /** A Produce request that has been acknowledged. */
 export interface AcknowledgedRequest extends Omit<AcknowledgmentTimes, 'batchMs'> {

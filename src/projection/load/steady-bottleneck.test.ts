@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Bottleneck } from './bottleneck.ts';
+import type { Bottleneck } from '../load-view.ts';
 import type { LoadMeasurement } from './measure-load.ts';
 import { NO_BOTTLENECK, steadied } from './steady-bottleneck.ts';
 

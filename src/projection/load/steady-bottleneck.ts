@@ -1,4 +1,5 @@
-import { TIED, type Bottleneck } from './bottleneck.ts';
+import { TIED } from './bottleneck.ts';
+import type { Bottleneck } from '../load-view.ts';
 import type { LoadMeasurement } from './measure-load.ts';
 
 /** The bottleneck that the page shows, which does not follow every measurement. */

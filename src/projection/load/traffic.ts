@@ -7,7 +7,7 @@ import { brokerInProcess } from '../../engine/machine/process-kinds.ts';
 import { recordCount } from '../../engine/protocol/record-batch.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { batchesIn } from '../packet-batches.ts';
-import type { LinkLoadView } from './load-view.ts';
+import type { LinkLoadView } from '../load-view.ts';
 
 /** The bytes that have passed the brokers' cards during one interval. */
 export interface Traffic {

@@ -2,7 +2,7 @@ import { settingsOf } from '../../engine/client/producer/producer-settings.ts';
 import { configNumber, PRODUCER_DEFAULTS } from '../../engine/client/shared/client-configs.ts';
 import { producerInProcess } from '../../engine/machine/process-kinds.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';
-import type { SenderConfigs } from './sender-view.ts';
+import type { SenderConfigs } from '../sender-configs-view.ts';
 
 /** Returns a producer's configs. One that is down has those with which it would start. */
 export function senderConfigsOf(runner: Runner): SenderConfigs | null {

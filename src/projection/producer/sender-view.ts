@@ -2,6 +2,7 @@ import type { DrainReason } from '../../engine/client/producer/producer-state.ts
 import type { CodecName } from '../../engine/kernel/codecs.ts';
 import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { PartitionKey } from '../view.ts';
+import type { SenderConfigs } from '../sender-configs-view.ts';
 
 /** This many partitions have a row of their own. */
 export const OPEN_ROWS = 3;
@@ -34,21 +35,6 @@ export interface SenderView {
   readonly otherRequests: { readonly count: number; readonly recordCount: number };
   /** The records that failed before they had a partition. */
   readonly failure: Failure | null;
-}
-
-export interface SenderConfigs {
-  readonly batchSizeBytes: number;
-  readonly lingerMs: number;
-  readonly codec: CodecName;
-  readonly bufferBytes: number;
-  readonly maxInFlight: number;
-  readonly acks: -1 | 0 | 1;
-  readonly isIdempotent: boolean;
-  readonly isTransactional: boolean;
-  /** This is set if the cluster's machines have limits. */
-  readonly isUnderLoad?: true;
-  /** This is null for a processor, which sends what it reads. */
-  readonly recordsPerSecond: number | null;
 }
 
 export interface SenderInside {

@@ -1,6 +1,6 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import { isAction } from '../../projection/issued-commands.ts';
-import type { GaugeView, LoadFigures, LoadPoint } from '../../projection/load/load-view.ts';
+import type { GaugeView, LoadFigures, LoadPoint } from '../../projection/load-view.ts';
 import type { EvaluationContext } from './evaluation-context.ts';
 import type { ExpressionFunction } from './functions.ts';
 import type { PastLoad } from './past-load.ts';

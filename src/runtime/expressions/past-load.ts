@@ -1,5 +1,5 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
-import type { LoadView } from '../../projection/load/load-view.ts';
+import type { LoadView } from '../../projection/load-view.ts';
 import type { BranchView } from '../history/branch-view.ts';
 
 /** What the stage showed under load at one time. */

@@ -1,7 +1,7 @@
 import { sum } from 'd3-array';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { isAction } from '../../projection/issued-commands.ts';
-import { CHARTED_SECONDS, MEASURED_SECONDS, type LoadView } from '../../projection/load/load-view.ts';
+import { CHARTED_SECONDS, MEASURED_SECONDS, type LoadView } from '../../projection/load-view.ts';
 import type { Oracle } from './oracle.ts';
 import { check } from './properties.ts';
 

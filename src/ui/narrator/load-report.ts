@@ -1,6 +1,6 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import type { Hardware } from '../../engine/kernel/hardware.ts';
-import type { LoadFigures } from '../../projection/load/load-view.ts';
+import type { LoadFigures } from '../../projection/load-view.ts';
 import { memoize } from '../../projection/memoize.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import { isAlarm, stateReport, type Report } from '../../projection/story/narration/report.ts';

@@ -1,8 +1,7 @@
 import type { Hardware } from '../../engine/kernel/hardware.ts';
-import type { Bottleneck } from '../../projection/load/bottleneck.ts';
 import { byteRateText, figureText, percentText } from '../../projection/load/figure-text.ts';
-import { arithmeticOf, busiestGauge, useOfPart, type Arithmetic } from '../../projection/load/finding.ts';
-import type { GaugePart, LoadFigures } from '../../projection/load/load-view.ts';
+import { arithmeticOf, busiestGauge, shareOfPart, type Arithmetic } from '../../projection/load/finding.ts';
+import type { Bottleneck, GaugePart, LoadFigures } from '../../projection/load-view.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
 
 type Strings = PanelDictionary['load'];
@@ -92,7 +91,7 @@ function explanationOf(
     }
     case 'card': {
       const { parts, use, side, capacityBytesPerSecond: capacity } = facts;
-      const rateOf = (kind: GaugePart['kind']): string => byteRateText(useOfPart(parts, kind) * capacity);
+      const rateOf = (kind: GaugePart['kind']): string => byteRateText(shareOfPart(parts, kind) * capacity);
       return [
         arithmetic.card(byteRateText(use * capacity), byteRateText(capacity)),
         side === 'networkIn'

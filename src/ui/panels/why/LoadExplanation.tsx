@@ -1,5 +1,5 @@
 import { busiestGauge } from '../../../projection/load/finding.ts';
-import { BROKER_RESOURCES } from '../../../projection/load/load-view.ts';
+import { BROKER_RESOURCES } from '../../../projection/load-view.ts';
 import { span } from '../../../projection/narration/sentence.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { loadTextOf } from '../../narrator/load-text.ts';

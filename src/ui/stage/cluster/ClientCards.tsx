@@ -9,7 +9,7 @@ import { usePage, usePanelStrings, usePlayground } from '../../context/playgroun
 import { useSampled } from '../../context/use-sampled.ts';
 import { SendBox } from '../../messages/SendBox.tsx';
 import { ProducerLoad, ReaderLoad } from '../load/ClientLoad.tsx';
-import { MachineButtons } from '../load/MachineButtons.tsx';
+import { MachineButtons } from './MachineButtons.tsx';
 import { boxStyle } from '../simple/box-style.ts';
 import { below } from '../shared/CardParts.tsx';
 import { ClientCard, type ClientCardProps } from '../shared/ClientCard.tsx';

@@ -5,7 +5,7 @@ import { ActionMenu, type MenuAction } from '../../components/ActionMenu.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { useSampled } from '../../context/use-sampled.ts';
 import { ProducerControls } from '../load/ClientLoad.tsx';
-import { MachineButtons } from '../load/MachineButtons.tsx';
+import { MachineButtons } from './MachineButtons.tsx';
 import { boxStyle } from '../simple/box-style.ts';
 import { LessonMarks } from '../shared/CardParts.tsx';
 import { useAdditions } from './AddButtons.tsx';

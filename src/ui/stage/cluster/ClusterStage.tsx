@@ -4,7 +4,7 @@ import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import { useSize, type Size } from '../../interactions/use-size.ts';
 import type { DrawingProps } from '../shared/drawing-props.ts';
-import { Gauges } from '../load/Gauges.tsx';
+import { Gauges } from './Gauges.tsx';
 import { LoadCharts } from '../load/LoadCharts.tsx';
 import { boxStyle } from '../simple/box-style.ts';
 import { CurrentMessage } from '../motion/CurrentMessage.tsx';

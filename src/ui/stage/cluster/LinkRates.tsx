@@ -1,6 +1,6 @@
 import type { RowLink } from '../../../projection/grid/grid-view.ts';
 import { byteRateText } from '../../../projection/load/figure-text.ts';
-import type { LinkLoadView } from '../../../projection/load/load-view.ts';
+import type { LinkLoadView } from '../../../projection/load-view.ts';
 import { rightOf } from '../../layout/geometry.ts';
 import { middleOf } from './grid-frame.ts';
 import { lanesOf } from './grid-routes.ts';

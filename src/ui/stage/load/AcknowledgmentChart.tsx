@@ -1,5 +1,5 @@
 import { sum } from 'd3-array';
-import { MEASURED_SECONDS } from '../../../projection/load/load-view.ts';
+import { MEASURED_SECONDS } from '../../../projection/load-view.ts';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { latencyText, millisecondsText } from './chart-figures.ts';
 

@@ -1,6 +1,6 @@
 import { useShallow } from 'zustand/react/shallow';
 import { byteRateText, figureText, percentText } from '../../../projection/load/figure-text.ts';
-import type { LoadSender } from '../../../projection/load/load-view.ts';
+import type { LoadSender } from '../../../projection/load-view.ts';
 import { StepSlider } from '../../components/StepSlider.tsx';
 import { useGuard } from '../../components/use-guard.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';

@@ -1,4 +1,4 @@
-import type { GaugePart } from '../../../projection/load/load-view.ts';
+import type { GaugePart } from '../../../projection/load-view.ts';
 
 /** The parts that share a colour, from left to right. Headers and other small messages count with the first. */
 const SHADES: readonly (readonly GaugePart['kind'][])[] = [

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { byteRateText, figureText, percentText } from '../../../projection/load/figure-text.ts';
 import type { GaugeId } from '../../../projection/load/finding.ts';
-import { BROKER_RESOURCES, type BrokerLoadView, type BrokerResource } from '../../../projection/load/load-view.ts';
+import { BROKER_RESOURCES, type BrokerLoadView, type BrokerResource } from '../../../projection/load-view.ts';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';
 import { GaugeBar } from './GaugeBar.tsx';

@@ -4,7 +4,7 @@ import { setUiState } from '../../../app/store/playground-store.ts';
 import { required } from '../../../engine/kernel/assert.ts';
 import type { InstantUs } from '../../../engine/kernel/units.ts';
 import type { ActionCommand } from '../../../projection/issued-commands.ts';
-import type { LoadView } from '../../../projection/load/load-view.ts';
+import type { LoadView } from '../../../projection/load-view.ts';
 import { bootedRun } from '../../../testing/learners/clusters.ts';
 import { LearnerPage } from '../../../testing/learners/learner-page.test-support.tsx';
 import { LearnerSession } from '../../../testing/learners/learner-session.ts';

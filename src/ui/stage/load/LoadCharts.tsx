@@ -1,7 +1,7 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { clockStartUs } from '../../../app/store/selectors.ts';
 import { figureText } from '../../../projection/load/figure-text.ts';
-import { CHARTED_SECONDS, type LoadPoint } from '../../../projection/load/load-view.ts';
+import { CHARTED_SECONDS, type LoadPoint } from '../../../projection/load-view.ts';
 import { changeLabel } from '../../charts/change-labels.ts';
 import { LineSample } from '../../charts/ChartParts.tsx';
 import { LineChart, type NamedLine } from '../../charts/LineChart.tsx';

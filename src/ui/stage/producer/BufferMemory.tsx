@@ -1,6 +1,7 @@
 import { memo } from 'react';
 import { byteSize } from '../../../projection/narration/format.ts';
-import type { SenderConfigs, SenderInside } from '../../../projection/producer/sender-view.ts';
+import type { SenderInside } from '../../../projection/producer/sender-view.ts';
+import type { SenderConfigs } from '../../../projection/sender-configs-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import type { Rect } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';

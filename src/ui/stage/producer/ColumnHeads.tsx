@@ -1,5 +1,6 @@
 import { memo } from 'react';
-import type { ProducerIdentity, SenderConfigs, SenderView } from '../../../projection/producer/sender-view.ts';
+import type { ProducerIdentity, SenderView } from '../../../projection/producer/sender-view.ts';
+import type { SenderConfigs } from '../../../projection/sender-configs-view.ts';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 import type { Rect } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';

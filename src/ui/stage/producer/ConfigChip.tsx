@@ -1,6 +1,6 @@
 import { Popover } from '@base-ui/react/popover';
 import { memo, useId, useState, type FormEvent } from 'react';
-import type { SenderConfigs } from '../../../projection/producer/sender-view.ts';
+import type { SenderConfigs } from '../../../projection/sender-configs-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { RadioSwitch } from '../../components/RadioSwitch.tsx';
 import { showRejection } from '../../components/show-rejection.ts';

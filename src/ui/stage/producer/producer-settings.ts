@@ -3,7 +3,7 @@ import type { PlaygroundState } from '../../../app/store/playground-store.ts';
 import { drawnSender } from '../../../app/store/shown-producer.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import { bufferConfigFor } from '../../../projection/load/buffer-size.ts';
-import type { SenderConfigs } from '../../../projection/producer/sender-view.ts';
+import type { SenderConfigs } from '../../../projection/sender-configs-view.ts';
 import { ACKS_VALUES } from '../../messages/producer-commands.ts';
 
 /** Something that is changed on the Producer close-up. */

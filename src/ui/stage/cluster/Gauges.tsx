@@ -3,16 +3,16 @@ import { memo, useState, type KeyboardEvent } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { byteRateText, figureText, percentText } from '../../../projection/load/figure-text.ts';
 import { busiestGauge, type GaugeId } from '../../../projection/load/finding.ts';
-import { BROKER_RESOURCES, type BrokerResource } from '../../../projection/load/load-view.ts';
+import { BROKER_RESOURCES, type BrokerResource } from '../../../projection/load-view.ts';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { bottomOf, clamp, rightOf } from '../../layout/geometry.ts';
-import { GAUGE_HEIGHT, type GridColumn, type GridFrame } from '../cluster/grid-frame.ts';
-import { useSession } from '../cluster/use-session.ts';
+import { GAUGE_HEIGHT, type GridColumn, type GridFrame } from './grid-frame.ts';
+import { useSession } from './use-session.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import { SessionRing } from '../simple/ControllerStrip.tsx';
-import { GaugeBar } from './GaugeBar.tsx';
-import { GaugeDetails } from './GaugeDetails.tsx';
-import { isBottleneck } from './shown-bottleneck.ts';
+import { GaugeBar } from '../load/GaugeBar.tsx';
+import { GaugeDetails } from '../load/GaugeDetails.tsx';
+import { isBottleneck } from '../load/shown-bottleneck.ts';
 
 interface GaugesProps {
   readonly frame: GridFrame;

@@ -2,9 +2,9 @@ import { controllersLevelOf } from '../../../app/store/levels.ts';
 import { hasQuorum, voterCountOf } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
-import { contextMenuOf, openSubject } from '../cluster/open-menu.ts';
+import { contextMenuOf, openSubject } from './open-menu.ts';
 import { LessonMarks } from '../shared/CardParts.tsx';
-import { MachinesMenu } from './MachinesMenu.tsx';
+import { MachinesMenu } from '../load/MachinesMenu.tsx';
 
 /** The machines' limits, and the button into which the controller's strip folds under load. */
 export function MachineButtons({ hasNote }: { readonly hasNote: boolean }) {

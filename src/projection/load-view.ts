@@ -1,8 +1,7 @@
-import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
-import type { ActionView } from '../issued-commands.ts';
-import type { SenderConfigs } from '../producer/sender-view.ts';
-import type { Bottleneck } from './bottleneck.ts';
-import type { ClientQuotaView } from './load-sample.ts';
+import type { BrokerId, HostName, InstantUs } from '../engine/kernel/units.ts';
+import type { Limit } from '../engine/world/claim.ts';
+import type { ActionView } from './issued-commands.ts';
+import type { SenderConfigs } from './sender-configs-view.ts';
 
 /** Figures are measured over this many seconds, and are updated every second. */
 export const MEASURED_SECONDS = 3;
@@ -41,6 +40,16 @@ export interface LoadFigures {
   readonly isSteady: boolean;
   /** The acknowledgment with the median latency, or null if there was none. */
   readonly acknowledgment: AcknowledgmentTimes | null;
+}
+
+/** What holds a client back. A producer's limit comes before a consumer's. */
+export interface Bottleneck {
+  readonly limit: Exclude<Limit, 'none'>;
+  /** The machines that have the resource, or at which the records wait. For a quota, this is the client. */
+  readonly hosts: readonly HostName[];
+  readonly client: HostName;
+  /** The other limits that the client has reached, or nearly reached. Lifting the first alone may then change little. */
+  readonly tiedWith: readonly Limit[];
 }
 
 export interface LoadPoint {
@@ -91,6 +100,12 @@ export interface GaugePart {
   readonly use: number;
   /** The machines at the other end of a card's traffic. */
   readonly peers: readonly HostName[];
+}
+
+/** The quota that applies to a client on each broker, which is null if there is none. */
+export interface ClientQuotaView {
+  readonly clientId: string;
+  readonly bytesPerSecond: number | null;
 }
 
 export interface ProducerLoadView {

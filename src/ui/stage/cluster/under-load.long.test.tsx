@@ -5,9 +5,9 @@ import { smallConsumer } from '../../../scenario/format/small-machines.ts';
 import { dragSlider } from '../../../testing/learners/load-actions.ts';
 import { Narrator } from '../../narrator/Narrator.tsx';
 import { WhyPanel } from '../../panels/why/WhyPanel.tsx';
-import { openCluster } from '../cluster/cluster-page.test-support.ts';
+import { openCluster } from './cluster-page.test-support.ts';
 import { Stage } from '../frame/Stage.tsx';
-import { loadSteps } from './load-steps.ts';
+import { loadSteps } from '../load/load-steps.ts';
 
 const HEADLINE = '.narrator h1';
 const DETAIL = '.narrator-line > p';
