@@ -16,7 +16,7 @@ const WARM_UP_MS = 6000;
 const WATCHED_MS = 10_000;
 const LESSON_OPENS_MS = 75_000;
 
-export interface LoadedRun {
+interface LoadedRun {
   readonly name: string;
   readonly link: string;
 }
@@ -32,7 +32,7 @@ export function measureUnderLoad(): Promise<Measurement[]> {
 }
 
 /** Returns each bottleneck scenario after its last change, and the heaviest lesson at four levels. */
-export function loadedRuns(): LoadedRun[] {
+function loadedRuns(): LoadedRun[] {
   const scenarios = builtInScenarios
     .filter(({ name }) => name.startsWith('bottleneck-'))
     .map((scenario) => required(builtInForMode(scenario, 'kraft'), 'a built-in scenario'));
@@ -51,7 +51,7 @@ function linkTo(scenario: Scenario, atMs: number, stage: Level): string {
 }
 
 /** Opens a run, and plays it at Auto's pace. */
-export async function watchRun(browser: Browser, url: string, { name, link }: LoadedRun): Promise<Measurement[]> {
+async function watchRun(browser: Browser, url: string, { name, link }: LoadedRun): Promise<Measurement[]> {
   const page = await openDrawn(browser, url + link);
   const readTimes = await threadTimer(browser);
   const opened = await readTimes();
