@@ -96,7 +96,7 @@ export const loadEn = {
       `A leader sends ${followers} to followers and ${consumers} to consumers.`,
     networkIn: (producers: string, followers: string) =>
       `A broker receives ${producers} from producers, and ${followers} as a follower.`,
-    move: 'A new replica copies the whole log from its leader, beside the new records.',
+    move: 'A new replica fetches the whole log from its leader, beside the new records.',
     unbatched: (fetchCount: number) =>
       `Without batching, each record costs one Produce${fetchCount === 0 ? '' : ` and ${fetchCount} Fetch request${fetchCount === 1 ? '' : 's'}`}.`,
     requests: 'Each Produce and each Fetch occupies a thread, however little it carries.',

@@ -57,19 +57,20 @@ export const loadKo: Widened<typeof loadEn> = {
   noBottleneck: '병목 없음',
   arithmetic: {
     copies: (count, each, capacity, isFull) =>
-      `${count} × ${each}가 ${capacity}를 ${isFull ? '모두' : '거의'} 채웁니다.`,
-    card: (used, capacity) => `${capacity} 중 ${used}를 씁니다.`,
-    move: (used, brokerId, capacity) => `복제본 이동이 브로커 ${brokerId}의 ${capacity} 중 ${used}를 차지합니다.`,
+      koreanText`${count} × ${each}(이)가 ${capacity}(을)를 ${isFull ? '모두' : '거의'} 채웁니다.`,
+    card: (used, capacity) => koreanText`${capacity} 중 ${used}(을)를 씁니다.`,
+    move: (used, brokerId, capacity) =>
+      koreanText`복제본 이동이 브로커 ${brokerId}의 ${capacity} 중 ${used}(을)를 차지합니다.`,
     requests: (count, ms, share, threadCount) =>
       `초당 요청 ${count}개 × ${ms} ms로 ${threadCount === 1 ? '' : `스레드 ${threadCount}개의 `}사용률이 ${share}입니다.`,
-    disk: (writing, reading) => `시간의 ${writing}를 쓰기에, ${reading}를 읽기에 씁니다.`,
+    disk: (writing, reading) => `사용률은 쓰기 ${writing}, 읽기 ${reading}입니다.`,
     perRecord: (count, ms, share) => `초당 레코드 ${count}개 × ${ms} ms로 사용률이 ${share}입니다.`,
     wait: (ms) => `요청마다 ${ms} ms를 기다립니다.`,
     nothingFull: '가득 찬 자원은 없습니다.',
     quota: (client, rate) =>
       rate === null
         ? koreanText`할당량(quota) 때문에 ${client}(이)가 스로틀링됩니다.`
-        : koreanText`할당량(quota)이 ${client}(을)를 브로커마다 ${rate}로 제한합니다.`,
+        : koreanText`할당량(quota)이 ${client}(을)를 브로커마다 ${rate} 이하로 제한합니다.`,
     keepsUp: (rate) => `클러스터가 초당 레코드 ${rate}개를 감당합니다.`,
     idle: '전송 중인 프로듀서가 없습니다.',
   },
@@ -82,11 +83,13 @@ export const loadKo: Widened<typeof loadEn> = {
   causes: {
     copies: (followerCount, readerCount) =>
       `리더는 레코드마다 ${[...(followerCount === 0 ? [] : [`팔로워 ${followerCount}개`]), ...(readerCount === 0 ? [] : [`컨슈머 ${readerCount}개`])].join('와 ')}에 보냅니다.`,
-    networkOut: (followers, consumers) => `팔로워에 ${followers}, 컨슈머에 ${consumers}를 보냅니다.`,
-    networkIn: (producers, followers) => `프로듀서에게서 ${producers}, 팔로워로서 ${followers}를 받습니다.`,
+    networkOut: (followers, consumers) =>
+      koreanText`리더는 팔로워에 ${followers}, 컨슈머에 ${consumers}(을)를 보냅니다.`,
+    networkIn: (producers, followers) =>
+      koreanText`브로커는 프로듀서에게서 ${producers}, 팔로워로서 ${followers}(을)를 받습니다.`,
     move: '새 복제본은 새 레코드와 함께 로그 전체를 리더에게서 복제합니다.',
     unbatched: (fetchCount) =>
-      `배치가 없으면 레코드마다 Produce 요청 1개${fetchCount === 0 ? '' : `와 Fetch 요청 ${fetchCount}개`}가 필요합니다.`,
+      `배치가 없으면 레코드마다 Produce 요청 ${fetchCount === 0 ? '' : `1개와 Fetch 요청 `}${Math.max(1, fetchCount)}개가 필요합니다.`,
     requests: 'Produce와 Fetch 요청은 담긴 양이 적어도 스레드를 차지합니다.',
     replay: (clients) =>
       koreanText`${clients.join(', ')}(이)가 읽는 과거 레코드는 페이지 캐시에 없어 디스크에서 읽습니다.`,

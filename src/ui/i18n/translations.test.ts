@@ -51,7 +51,7 @@ function visible(text: string): string {
 /** Strings that are the same in both languages, such as names, units and Kafka identifiers. */
 const NAMES: ReadonlySet<string> = new Set(
   [
-    'highwater, Highwater, kafka, Kafka, Kafka:, ZooKeeper, KRaft, Znodes, IndexedDB, JSON, API, SIGCONT, SIGTERM, KafkaConsumer.resume(), zxid, v, HW, LSO, LEO, ISR, acks, ack, all, HW / LEO, HW  · LEO',
+    'highwater, Highwater, kafka, Kafka, Kafka:, ZooKeeper, KRaft, Znodes, IndexedDB, JSON, API, CPU, SIGCONT, SIGTERM, KafkaConsumer.resume(), zxid, v, HW, LSO, LEO, ISR, acks, ack, all, HW / LEO, HW  · LEO',
     'Produce, Fetch, linger.ms, correlation id, client id, ms, B, KiB, MiB, GiB, compression.type, min.insync.replicas, broker.id, __cluster_metadata, auto.offset.reset',
   ]
     .flatMap((names) => names.split(', '))
