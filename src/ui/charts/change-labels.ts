@@ -7,7 +7,7 @@ import { commandText } from '../timeline/branch-text.ts';
 export function changeLabel(servers: Servers, strings: PanelDictionary, { commands }: ActionView): string {
   const labels = new Set(commands.flatMap((command) => labelsOf(servers, strings, command)));
   const [first = ''] = labels;
-  return labels.size > 2 ? `${first} (+${labels.size - 1})` : [...labels].join(', ');
+  return labels.size > 1 ? `${first} (+${labels.size - 1})` : first;
 }
 
 function labelsOf(servers: Servers, strings: PanelDictionary, command: ActionCommand): string | readonly string[] {

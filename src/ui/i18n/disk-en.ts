@@ -33,7 +33,7 @@ export const diskEn = {
     cold: 'Not read since the machine started',
     uncached: 'Not in the page cache',
   },
-  device: { name: 'Disk', note: 'Survives both.' },
+  device: { name: 'Disk', note: 'Survives both.', keepsEvicted: 'Keeps what the cache evicts.' },
   segments: {
     name: 'Segments',
     of: (key: string) => `of ${key}`,

@@ -27,7 +27,7 @@ export const diskKo: Widened<typeof diskEn> = {
     cold: '머신이 켜진 뒤로 읽은 적 없음',
     uncached: '페이지 캐시에 없음',
   },
-  device: { name: '디스크', note: '둘 다 견딥니다.' },
+  device: { name: '디스크', note: '둘 다 견딥니다.', keepsEvicted: '캐시에서 밀려나도 여기에 남습니다.' },
   segments: {
     name: '세그먼트',
     of: (key) => key,

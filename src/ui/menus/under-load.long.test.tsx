@@ -80,3 +80,14 @@ test('other hardware replays the user’s actions, and Restart run keeps it', as
   await page.click('Restart run');
   await page.until(() => expect(facts()).toEqual([10, '1000']));
 });
+
+test('the Small machines menu changes the request threads at once, and replays the run for another limit', async () => {
+  const page = await putUnderLoad();
+  await page.click('Small machines', 'Request threads', '2');
+  const threadCounts = () => page.state.view.load?.brokers.map(({ threadCount }) => threadCount);
+  await page.until(() => expect(threadCounts()).toEqual([2, 2, 2]));
+  await page.click('Small machines', 'Network, each way', '200 kB/s');
+  await page.until(() =>
+    expect([page.state.view.run.hardware?.networkBytesPerSecond, threadCounts()]).toEqual([200_000, [2, 2, 2]]),
+  );
+});
