@@ -8,12 +8,13 @@ import { pick, type Prng } from '../../simulation/prng.ts';
 
 /** The weights that are added to `ACTION_WEIGHTS` in a run with hardware. */
 export const LOAD_ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
-  [/^load slider /, 60],
+  [/^load (slider|rate) /, 60],
   [/^load (batch\.size|compression\.type) /, 80],
   [/^load quota /, 40],
   [/^load add /, 50],
 ];
 
+const RATES = [10, 30, 60, 60, 120, 240, 400];
 const CONFIGS = {
   'batch.size': ['0', '4096', '16384', '16384'],
   'compression.type': ['none', 'gzip', 'snappy', 'lz4', 'zstd'],
@@ -43,6 +44,12 @@ export function loadActions({ playground, container }: LearnerPage): readonly Ac
     ...producers
       .filter(({ process }) => process === 'running')
       .flatMap(({ host: client, topic }) => [
+        // Only Cluster has the slider.
+        issuing(`rate ${client}`, (prng) => ({
+          type: 'alterProducer',
+          client,
+          workload: { recordsPerSecond: pick(prng, RATES) },
+        })),
         ...Object.entries(CONFIGS).map(([name, values]) =>
           issuing(`${name} ${client}`, (prng) => ({
             type: 'alterProducer',

@@ -200,11 +200,11 @@ function controllersVisitOf(seed: number): Visit {
   };
 }
 
-/** Returns a visit to the cluster that "Put it under load" opens. It first moves the slider, and usually stays in Cluster. */
+/** Returns a visit to the cluster that "Put it under load" opens. It first raises the load, and usually stays in Cluster. */
 function loadVisitOf(seed: number): Visit {
   const prng = createPrng(seed, 'load learner');
   const step = (): Step => ({ seed: prng.below(1e9), waitMs: prng.below(pick(prng, [...MAX_WAITS_MS, 16_000])) });
-  const steps = [{ ...step(), action: 'load slider producer-1' }, ...Array.from({ length: 3 + prng.below(5) }, step)];
+  const steps = [{ ...step(), action: 'load rate producer-1' }, ...Array.from({ length: 3 + prng.below(5) }, step)];
   return {
     cluster: 'underLoad',
     mode: seed % 2 === 1 ? 'kraft' : 'zookeeper',
