@@ -32,7 +32,7 @@ test('a new user puts the cluster under load, finds two bottlenecks, and shares 
   await installTestFonts(page);
   await loadPage(page, '/');
   await waitForMachines(page);
-  await chooseMenuItem(page, /producer-1/, /^Put it under load/);
+  await chooseMenuItem(page, 'Producer', /^Put it under load/);
   await expect(headline(page)).toContainText('No bottleneck');
   await setSpeed(page, 5);
 

@@ -9,4 +9,5 @@ test('the scenarios that act on a ZooKeeper server open in Controllers', async (
   await loaded.promise;
   const names = catalog.titles().flatMap(({ name, stage }) => (stage === 'controllers' ? name : []));
   expect(names.toSorted()).toEqual(['zombie-controller', 'zookeeper-majority']);
+  expect(catalog.titles().find(({ name }) => name === 'bottleneck-network')?.stage).toBe('cluster');
 });

@@ -65,8 +65,9 @@ function isOnZooKeeper(command: Command): boolean {
   return /^zk\d+$/.test(host);
 }
 
-/** Replicas shows neither keys nor how consumers share a topic. */
-function levelOf({ consumers, processors = [], topics }: Scenario['cluster']): Level {
+/** Replicas shows neither keys, nor how consumers share a topic, nor gauges. */
+function levelOf({ consumers, processors = [], topics, hardware }: Scenario['cluster']): Level {
+  if (hardware !== undefined) return 'cluster';
   const isCompacted = topics.some(({ configs }) => configs?.['cleanup.policy']?.includes('compact') === true);
   return isCompacted || consumers.length + processors.length > 1 ? 'partitions' : 'replicas';
 }

@@ -13,14 +13,14 @@ const TOPIC = fixtureView('failover', FIXTURE_NOW_US).topics[0] ?? expect.unreac
 function pageWith(search: string) {
   const store = createPlaygroundStore(readPreferences(`?lang=en&theme=dark&${search}`));
   followDetailedSetting(store);
-  const open = (counts: number[], { look = {}, declared = 0 } = {}) => {
+  const open = (counts: number[], { look = {}, declared = 0, limits = {} } = {}) => {
     resetView(store);
     applySharedUiState(store, look);
     const topics = [
       { ...TOPIC, internal: true, partitionCount: 50 },
       ...counts.map((partitionCount) => ({ ...TOPIC, internal: false, partitionCount })),
     ];
-    const run = { ...EMPTY_VIEW.run, scenario: 'own', initialPartitionCount: declared };
+    const run = { ...EMPTY_VIEW.run, scenario: 'own', initialPartitionCount: declared, ...limits };
     store.setState({ view: { ...EMPTY_VIEW, run, topics } });
     const { level, showsDetails } = store.getState().uiState;
     return showsDetails ? `${level} with Details` : level;
@@ -36,6 +36,7 @@ test.each(['level=detailed', 'embed', 'embed=minimal'])('?%s opens the level tha
     'cluster',
     'cluster',
   ]);
+  expect(open([1], { limits: { hardware: {} } })).toBe('cluster');
   expect(open([], { declared: 1 })).toBe('replicas with Details');
 });
 

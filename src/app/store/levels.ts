@@ -111,8 +111,8 @@ function fullestLevelOf({
 }: Pick<View, 'run' | 'topics'>): Required<Pick<LevelChoice, 'level' | 'showsDetails'>> {
   // A run can open before its topics have been created.
   const count = topics.reduce((sum, { internal, partitionCount }) => sum + (internal ? 0 : partitionCount), 0);
-  const hasOnePartition = Math.max(count, run.initialPartitionCount) === 1;
-  return { level: hasOnePartition ? 'replicas' : 'cluster', showsDetails: hasOnePartition };
+  const fitsReplicas = Math.max(count, run.initialPartitionCount) === 1 && run.hardware === undefined;
+  return { level: fitsReplicas ? 'replicas' : 'cluster', showsDetails: fitsReplicas };
 }
 
 /** Opens each run at its fullest level while the settings ask for Detailed. Returns an unsubscribe function. */

@@ -2,6 +2,7 @@
 export const loadChartsEn = {
   label: 'Charts',
   tabs: { throughput: 'Throughput', latency: 'Latency', acknowledgment: 'Where time goes' },
+  shortRecordsPerSecond: 'Records/s',
   recordsPerSecond: 'Records per second',
   offered: 'offered',
   acknowledged: 'acknowledged',

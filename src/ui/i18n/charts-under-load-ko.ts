@@ -4,6 +4,7 @@ import type { Widened } from './en.ts';
 export const loadChartsKo: Widened<typeof loadChartsEn> = {
   label: '차트',
   tabs: { throughput: '처리량', latency: '지연 시간', acknowledgment: '시간 내역' },
+  shortRecordsPerSecond: '초당 레코드',
   recordsPerSecond: '초당 레코드 수',
   offered: '전송 시도',
   acknowledged: 'ack 받음',

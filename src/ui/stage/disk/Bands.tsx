@@ -39,7 +39,9 @@ export function Bands({ scene: { frame, partition, host, disk, segments } }: { r
           <Icon name="database" size={16} />
           {strings.device.name}
         </h3>
-        <p style={frame.form === 'phone' ? undefined : { width: gutter.width }}>{strings.device[pageCache === undefined ? 'note' : 'keepsEvicted']}</p>
+        <p style={frame.form === 'phone' ? undefined : { width: gutter.width }}>
+          {strings.device[pageCache === undefined ? 'note' : 'keepsEvicted']}
+        </p>
       </div>
       {frame.form === 'phone' ? null : (
         <>

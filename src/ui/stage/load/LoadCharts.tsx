@@ -44,7 +44,7 @@ export function LoadCharts({ form }: { readonly form: Form }) {
       </p>
     );
   const content: Readonly<Record<ChartName, ReactNode>> = {
-    throughput: <ThroughputChart />,
+    throughput: <ThroughputChart form={form} />,
     latency: <LatencyChart form={form} />,
     acknowledgment: <AcknowledgmentChart isShort={form === 'narrow'} />,
   };
@@ -69,7 +69,7 @@ export function LoadCharts({ form }: { readonly form: Form }) {
   );
 }
 
-function ThroughputChart() {
+function ThroughputChart({ form }: { readonly form: Form }) {
   const charts = usePanelStrings().loadCharts;
   const { points, point, readTime, chartProps } = useLoadChart();
   const lines = useMemo(
@@ -88,7 +88,7 @@ function ThroughputChart() {
     <>
       <figcaption>
         <span className="load-chart-title">
-          <b>{charts.recordsPerSecond}</b> {readTime}
+          <b>{form === 'phone' ? charts.shortRecordsPerSecond : charts.recordsPerSecond}</b> {readTime}
         </span>{' '}
         <Rates point={point} />
       </figcaption>
