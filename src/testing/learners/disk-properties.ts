@@ -178,7 +178,7 @@ function checkOpenBatch(scene: Element, files: DiskOracle): void {
     const isSame =
       line.includes(`offset: ${offset} `) &&
       line.includes(`Time: ${Date.parse(timestamp)} `) &&
-      (!isText || line.includes(`key: ${key} payload: ${value}`));
+      (!isText || line.includes(`key: ${key} payload: ${value?.replace(/…$/, '')}`));
     check(isSame, 'a record is as kafka-dump-log prints it', `${rows[i]?.join('|')} but ${line}`);
   }
 }

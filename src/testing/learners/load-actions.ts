@@ -69,11 +69,11 @@ export function loadActions({ playground, container }: LearnerPage): readonly Ac
 
 /** Drags a slider over some of its steps, and releases it at the last. */
 export function dragSlider(slider: HTMLInputElement, steps: readonly number[]): void {
-  const fire = (type: string): boolean => slider.dispatchEvent(new Event(type, { bubbles: true }));
+  const fire = (type: string): boolean => slider.dispatchEvent(new window.Event(type, { bubbles: true }));
   fire('pointerdown');
   for (const step of steps) {
     // React ignores a value that is set through the element itself.
-    Reflect.set(HTMLInputElement.prototype, 'value', String(step), slider);
+    Reflect.set(Object.getPrototypeOf(slider) as object, 'value', String(step), slider);
     fire('input');
   }
   fire('pointerup');

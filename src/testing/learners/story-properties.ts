@@ -91,7 +91,12 @@ function hasSameRecords({ content }: StoryMessage, { message }: Packet, { codecs
     .flatMap(({ records }) => records ?? [])
     .filter((batch) => batch.length >= BATCH_OVERHEAD_BYTES)
     .flatMap((batch) => recordsOfBatch(batch, codecs))
-    .some(({ offset, value }) => (shown.offset ?? offset) === offset && (value ?? '') === (shown.value ?? ''));
+    .some(({ offset, value }) => (shown.offset ?? offset) === offset && isShownAs(value ?? '', shown.value ?? ''));
+}
+
+/** A long value is cut off with an ellipsis. */
+function isShownAs(value: string, shown: string): boolean {
+  return value === shown || (shown.endsWith('…') && value.startsWith(shown.slice(0, -1)));
 }
 
 function isInState(
