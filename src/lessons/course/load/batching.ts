@@ -127,8 +127,8 @@ export const loadBatching: Lesson = {
         ko: '요청 하나에 레코드가 몇 개 실리든 브로커가 치르는 비용은 거의 같습니다.',
       },
       {
-        en: 'Once a gauge has turned red, choose 16384 for batch.size on the card of producer-1. The producer first sends what it has buffered, which takes a few seconds.',
-        ko: '게이지가 빨갛게 되면 producer-1 카드에서 batch.size를 16384로 고르세요. 프로듀서가 버퍼에 있던 레코드를 먼저 보내므로 몇 초 걸립니다.',
+        en: 'Once a gauge has turned red, click batch.size on the card of producer-1, choose 16384 and apply it. The producer first sends what it has buffered, which takes a few seconds.',
+        ko: '게이지가 빨갛게 되면 producer-1 카드에서 batch.size를 누르고 16384를 골라 적용하세요. 프로듀서가 버퍼에 있던 레코드를 먼저 보내므로 몇 초 걸립니다.',
       },
     ],
   },

@@ -115,8 +115,8 @@ export const loadCompression: Lesson = {
         ko: '가장 작은 배치가 목표는 아닙니다. 프로듀서에게 주어진 시간 안에 네트워크가 감당할 만큼만 줄이면 됩니다.',
       },
       {
-        en: 'Choose gzip for compression.type, and wait until the CPU gauge turns red. Then choose lz4.',
-        ko: 'compression.type을 gzip으로 고르고 CPU 게이지가 빨갛게 될 때까지 기다리세요. 그다음 lz4를 고르세요.',
+        en: 'Click compression.type, choose gzip and apply it. Once the CPU gauge has turned red, do the same with lz4.',
+        ko: 'compression.type을 누르고 gzip을 골라 적용하세요. CPU 게이지가 빨갛게 되면 같은 방법으로 lz4를 적용하세요.',
       },
     ],
   },

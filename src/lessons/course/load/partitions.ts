@@ -19,8 +19,8 @@ const LOAD = 70;
 const COUNT = 'partitions("orders")';
 const OUT = wasBottleneck('networkOut');
 const FULL_AT = 'bottleneckAt("networkOut")';
-/** The rate of one partition. A single figure is off by up to a batch. */
-const ONE_CARRIES = `throughput(3, ${FULL_AT})`;
+/** The rate of one partition, as the chart showed it. */
+const ONE_CARRIES = `throughput(1, ${FULL_AT})`;
 const NEEDED = `ceil(${OFFERED} / ${ONE_CARRIES})`;
 const gaugeThen = (name: string): string => `gauge("b1", "${name}", ${FULL_AT})`;
 const sentTo = (peers: string): string => inKb(`gaugePart("b1", "networkOut", "${peers}", ${FULL_AT})`);
