@@ -94,6 +94,11 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
     'explanation[0]': { headline: containing('Its files lost nothing') },
     'explanation[1]': { stage: containing('Never reached the disk'), headline: containing('The power cut took') },
   },
+  'load-batching': {
+    'situation[1]': { outlined: [containing('Load')], headline: containing('No bottleneck') },
+    'explanation[0]': { headline: containing('broker 1’s request threads') },
+    'explanation[1]': { outlined: [containing('Records per second')] },
+  },
   'what-a-broker-remembers': {
     'explanation[0]': {
       outlined: [containing('replication-offset-checkpoint')],

@@ -17,10 +17,12 @@ import { resolveTarget } from '../../lessons/target.ts';
 import { renderLessonText } from '../../lessons/texts.ts';
 import { isAbout, type ReportSubject } from '../../projection/story/narration/report-subject.ts';
 import type { Level } from '../../scenario/links/view-state.ts';
+import type { Report } from '../../projection/story/narration/report.ts';
 import { englishReport } from '../../testing/english-report.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
 import { en } from '../i18n/en.ts';
 import { panelStringsEn } from '../i18n/panel-strings-en.ts';
+import { loadReport } from '../narrator/load-report.ts';
 import { logReport } from '../narrator/log-report.ts';
 import { narrationInputOf } from '../narrator/narration-input.ts';
 import { networkReport } from '../narrator/network-report.ts';
@@ -150,6 +152,11 @@ function failoverProblems(open: OpenLesson): readonly string[] {
   ];
 }
 
+/** Only Cluster names the bottleneck. */
+function withLoad(state: LivePage['state'], report: Report): Report {
+  return state.uiState.level === 'cluster' ? loadReport(state, report, panelStringsEn.load) : report;
+}
+
 /** Returns a problem if the page shows a headline that is not about one of the subjects. */
 export function headlineProblems({ state }: LivePage, subjects: readonly ReportSubject[]): readonly string[] {
   const headline = textsOf('.narrator h1').join('');
@@ -160,7 +167,7 @@ export function headlineProblems({ state }: LivePage, subjects: readonly ReportS
     ? networkReport(state.view, panelStringsEn.network)
     : showsPlainLogs(state)
       ? logReport(state, panelStringsEn)
-      : englishReport(state, input);
+      : withLoad(state, englishReport(state, input));
   const isOfReport = headline.split(/(?<=\.) /).every((sentence) => report.headline.includes(sentence));
   return headline === '' || (isOfReport && isAbout(report, subjects))
     ? []

@@ -25,8 +25,9 @@ const COMPLETED = 'ReassignmentCompleted topic=orders';
 const MOVE_S = `seconds("${STARTED}", "${COMPLETED}")`;
 /** The figures at this time cover only the move. */
 const MOVING_AT = `firstAt("${STARTED}") + 8`;
-const RATE_THEN = `throughput(5, ${MOVING_AT})`;
-const RATE_BEFORE = 'opening(throughput(5))';
+/** The drop is about as large as the noise of a single figure, so this is the mean of the whole move. */
+const RATE_THEN = `throughput(min(60, max(1, ${MOVE_S} - 3)), firstAt("${COMPLETED}"))`;
+const RATE_BEFORE = 'opening(throughput(7))';
 const MOVE_SHARE = `gaugePart("b1", "networkOut", "move", ${MOVING_AT})`;
 const NEW_BROKER_IN = `gauge("b4", "networkIn", ${MOVING_AT})`;
 const SENT_KB = inKb('gauge("b1", "networkOut")');
@@ -69,8 +70,8 @@ export const loadNewBroker: Lesson = {
   },
   situation: [
     {
-      en: 'Broker 1 is the leader of two of the four partitions, and its network out is full. Only about {throughput(5)} of {offered(1)} records per second are acknowledged.',
-      ko: '브로커 1은 파티션 네 개 중 둘의 리더이고 네트워크 송신이 가득 찼습니다. 초당 레코드 {offered(1)}개 중 약 {throughput(5)}개만 ack를 받습니다.',
+      en: 'Broker 1 is the leader of two of the four partitions, and its network out is full. On average, only {throughput(7)} of {offered(1)} records per second are acknowledged.',
+      ko: '브로커 1은 파티션 네 개 중 둘의 리더이고 네트워크 송신이 가득 찼습니다. 초당 레코드 {offered(1)}개 중 평균 {throughput(7)}개만 ack를 받습니다.',
       holds: 'leaders("orders") == [1, 2, 3, 1] && bottleneck() == "networkOut" && has(bottleneckHosts(), "b1")',
       at: 'gauge:networkOut@b1',
     },
@@ -104,8 +105,8 @@ export const loadNewBroker: Lesson = {
         ko: '브로커 1이며 처리량은 줄어든다',
         holds: `${LEADER_IS_FULL} && ${RATE_THEN} < ${RATE_BEFORE}`,
         reply: {
-          en: `Correct. The throughput fell from about {${RATE_BEFORE}} to {${RATE_THEN}} records per second.`,
-          ko: `맞습니다. 처리량이 초당 레코드 약 {${RATE_BEFORE}}개에서 {${RATE_THEN}}개로 줄었습니다.`,
+          en: `Correct. The mean throughput fell from {${RATE_BEFORE}} to {${RATE_THEN}} records per second.`,
+          ko: `맞습니다. 처리량이 초당 레코드 평균 {${RATE_BEFORE}}개에서 {${RATE_THEN}}개로 줄었습니다.`,
           holds: `${RATE_THEN} < ${RATE_BEFORE}`,
           at: 'gauge:networkOut@b1',
         },
@@ -115,8 +116,8 @@ export const loadNewBroker: Lesson = {
         ko: '브로커 1이지만 처리량은 늘어난다',
         holds: `${LEADER_IS_FULL} && ${RATE_THEN} >= ${RATE_BEFORE}`,
         reply: {
-          en: `Broker 4 takes no work over until it has caught up. Meanwhile the throughput fell from about {${RATE_BEFORE}} to {${RATE_THEN}} records per second.`,
-          ko: `브로커 4는 리더를 따라잡기 전에는 일을 넘겨받지 못합니다. 그동안 처리량은 초당 레코드 약 {${RATE_BEFORE}}개에서 {${RATE_THEN}}개로 줄었습니다.`,
+          en: `Broker 4 takes no work over until it has caught up. Meanwhile the mean throughput fell from {${RATE_BEFORE}} to {${RATE_THEN}} records per second.`,
+          ko: `브로커 4는 리더를 따라잡기 전에는 일을 넘겨받지 못합니다. 그동안 처리량은 초당 레코드 평균 {${RATE_BEFORE}}개에서 {${RATE_THEN}}개로 줄었습니다.`,
           holds: `${RATE_THEN} < ${RATE_BEFORE}`,
           at: 'gauge:networkOut@b1',
         },

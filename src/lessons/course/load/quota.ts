@@ -122,9 +122,9 @@ export const loadQuota: Lesson = {
       at: 'gauge:disk@b1',
     },
     {
-      en: `A quota adds no capacity. audit may read {${QUOTA} * brokerCount() / 1000} kB/s from the {brokerCount()} brokers together, which is less than the producer writes. Its lag has grown from {opening(${LAG})} to {${LAG}} records.`,
-      ko: `할당량이 용량을 늘려 주지는 않습니다. audit는 브로커 {brokerCount()}대에서 합쳐 {${QUOTA} * brokerCount() / 1000} kB/s만 읽을 수 있어 프로듀서가 쓰는 양에 못 미칩니다. 랙은 레코드 {opening(${LAG})}개에서 {${LAG}}개로 늘었습니다.`,
-      holds: `${LAG} > opening(${LAG}) && ${QUOTA} * brokerCount() < ${OFFERED} * bytesPerRecord("producer-1")`,
+      en: `A quota adds no capacity. audit may read {${QUOTA} * brokerCount() / 1000} kB/s from the {brokerCount()} brokers together, which is less than the producer writes. Its lag of {${LAG}} records can only grow.`,
+      ko: `할당량이 용량을 늘려 주지는 않습니다. audit는 브로커 {brokerCount()}대에서 합쳐 {${QUOTA} * brokerCount() / 1000} kB/s만 읽을 수 있어 프로듀서가 쓰는 양에 못 미칩니다. 지금 레코드 {${LAG}}개인 랙은 늘어나기만 합니다.`,
+      holds: `${QUOTA} * brokerCount() < ${OFFERED} * bytesPerRecord("producer-1")`,
       at: 'audit',
     },
   ],
