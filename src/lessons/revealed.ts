@@ -49,7 +49,7 @@ type SeenText = Pick<LessonText, 'words' | 'at' | 'reveals' | 'teaches'>;
  * work is part of the outcome. The lanes of the Partitions view show a producer's work without it.
  */
 export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBegun: boolean): Revealed {
-  const { situation, task, explanation, solution } = lesson;
+  const { situation, task, explanation } = lesson;
   const isDeclared = [lesson, ...situation, task, ...explanation].some(({ reveals }) => reveals !== undefined);
   const subjects = new Set<Subject>(
     isDeclared
@@ -69,8 +69,15 @@ export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBe
     addsPartitions: hasUseFor(lesson, 'admin', ['createPartitions']),
     addsReaders: hasUseFor(lesson, 'clients', ['addConsumer', 'addShareConsumer', 'addProcessor']),
     taught: lesson.assumes?.concat(texts.flatMap(({ teaches = [] }) => teaches)) ?? null,
-    dialogs: hasTaskBegun ? ADD_DIALOGS.filter((type) => solution.some(({ command }) => command.type === type)) : [],
+    dialogs: hasTaskBegun ? ADD_DIALOGS.filter((type) => needsDialog(lesson, type)) : [],
   };
+}
+
+/** Under load, more brokers are one way to solve an open task, even if its own solution takes another. */
+function needsDialog(lesson: Lesson, type: AddDialog): boolean {
+  return type === 'addBroker' && lesson.run.cluster.hardware !== undefined
+    ? hasUseFor(lesson, 'admin', [type])
+    : lesson.solution.some(({ command }) => command.type === type);
 }
 
 /** A guided lesson needs only the controls of its solution. Any other task gets all that it allows. */

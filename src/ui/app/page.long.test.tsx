@@ -116,7 +116,9 @@ test('a run that has paused at its memory limit says so, and offers a link', asy
   const { playground } = await show('failover');
   await act(async () => playground.store.setState({ phase: 'paused', pausedAtBytes: 2 ** 29 }));
   const banner = [...document.querySelectorAll('.banner')].find(({ textContent }) => textContent.includes('512 MiB'));
-  const share = [...(banner?.querySelectorAll('button') ?? [])].find(({ textContent }) => textContent === en.sharing.title);
+  const share = [...(banner?.querySelectorAll('button') ?? [])].find(
+    ({ textContent }) => textContent === en.sharing.title,
+  );
   await press(share ?? document.body);
   expect(playground.store.getState().uiState.dialog).toBe('share');
 });

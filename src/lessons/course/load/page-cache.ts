@@ -3,7 +3,7 @@ import { CARD_KB, inKb, OFFERED, SMALL_ON_PURPOSE, THROUGHPUT, UNDER_LOAD } from
 import { ADD_AUDIT, HISTORY_MS, REPLAY_CLUSTER } from './replay-cluster.ts';
 
 const WATCH_S = 10;
-const START = { en: 'Start audit from the beginning', ko: 'audit를 처음부터 읽게 시작' };
+const START = { en: 'Start audit from the beginning', ko: 'audit을 처음부터 읽게 시작' };
 const CACHE_KB = 'hardware("pageCacheBytes") / 1000';
 const LOG_KB = 'round((bytes("orders-0", 1) + bytes("orders-1", 1) + bytes("orders-2", 1)) / 1000)';
 const IS_DISK = '(bottleneck() == "disk")';
@@ -35,7 +35,7 @@ export const loadPageCache: Lesson = {
     },
     {
       en: `Broker 1 stores {${LOG_KB}} kB of orders, and its page cache holds {${CACHE_KB}} kB. Now a new group, audit, wants to read the topic from its beginning.`,
-      ko: `브로커 1에는 orders가 {${LOG_KB}} kB 저장되어 있고, 페이지 캐시의 크기는 {${CACHE_KB}} kB입니다. 이제 새 그룹 audit가 토픽을 처음부터 읽으려 합니다.`,
+      ko: `브로커 1에는 orders가 {${LOG_KB}} kB 저장되어 있고, 페이지 캐시의 크기는 {${CACHE_KB}} kB입니다. 이제 새 그룹 audit이 토픽을 처음부터 읽으려 합니다.`,
       holds: `${LOG_KB} > 2 * ${CACHE_KB}`,
       at: 'orders-0@b1',
     },
@@ -43,7 +43,7 @@ export const loadPageCache: Lesson = {
   prediction: {
     question: {
       en: 'audit starts to read. What is the bottleneck, and whom does it slow down?',
-      ko: 'audit가 읽기 시작합니다. 무엇이 병목이 되고, 누가 느려질까요?',
+      ko: 'audit이 읽기 시작합니다. 무엇이 병목이 되고, 누가 느려질까요?',
     },
     answers: [
       {
@@ -86,7 +86,7 @@ export const loadPageCache: Lesson = {
     ko: '아래 버튼으로 audit 그룹을 시작하세요. 게이지와 프로듀서의 처리량을 지켜보세요.',
     showsActions: true,
     goals: [
-      { en: 'audit reads old records', ko: 'audit가 과거 레코드를 읽는다', when: 'readsFromDisk("audit")' },
+      { en: 'audit reads old records', ko: 'audit이 과거 레코드를 읽는다', when: 'readsFromDisk("audit")' },
       {
         en: `It has kept reading for ${WATCH_S} seconds`,
         ko: `${WATCH_S}초 동안 계속 읽는다`,
@@ -112,7 +112,7 @@ export const loadPageCache: Lesson = {
     },
     {
       en: `audit’s records had left the page cache. The disk now spends {${diskPart('reading')}}% of its time reading them. Dirty pages are written back too slowly, so new appends have to wait.`,
-      ko: `audit가 읽을 레코드는 페이지 캐시에서 밀려난 뒤였습니다. 이제 디스크는 시간의 {${diskPart('reading')}}%를 그 읽기에 씁니다. 더티 페이지가 제때 기록되지 못해 새 레코드의 쓰기가 기다립니다.`,
+      ko: `audit이 읽을 레코드는 페이지 캐시에서 밀려난 뒤였습니다. 이제 디스크는 시간의 {${diskPart('reading')}}%를 그 읽기에 씁니다. 더티 페이지가 제때 기록되지 못해 새 레코드의 쓰기가 기다립니다.`,
       holds: `${diskPart('reading')} > ${diskPart('writing')} && ${IS_SLOWER}`,
       at: 'gauge:disk@b1',
     },

@@ -4,7 +4,7 @@ import { keepsUpWith, OFFERED, SMALL_ON_PURPOSE, UNDER_LOAD } from './measuremen
 import { ADD_AUDIT, HISTORY_MS, REPLAY_CLUSTER, REPLAY_LOAD } from './replay-cluster.ts';
 
 const BYTE_RATE = 2000;
-const SET = { en: `Limit audit to ${BYTE_RATE} bytes/s`, ko: `audit를 초당 ${BYTE_RATE}바이트로 제한` };
+const SET = { en: `Limit audit to ${BYTE_RATE} bytes/s`, ko: `audit을 초당 ${BYTE_RATE}바이트로 제한` };
 const THROTTLED = 'ClientThrottled clientId=audit';
 const QUOTA = `latest("${THROTTLED}", "quotaBytesPerSecond")`;
 const DELAY_S = `round(first("${THROTTLED}", "throttleTimeMs") / 1000, 1)`;
@@ -53,18 +53,18 @@ export const loadQuota: Lesson = {
     answers: [
       {
         en: 'The disks, for the producer and audit',
-        ko: '프로듀서와 audit를 붙잡는 디스크',
+        ko: '프로듀서와 audit을 붙잡는 디스크',
         holds: `!${IS_QUOTA}`,
         reply: {
           en: `audit now fetches so rarely that the disks have time to write. All {${OFFERED}} records per second are acknowledged again.`,
-          ko: `audit가 드물게 가져가므로 디스크에 쓸 시간이 생겼습니다. 초당 레코드 {${OFFERED}}개가 다시 모두 ack를 받습니다.`,
+          ko: `audit이 드물게 가져가므로 디스크에 쓸 시간이 생겼습니다. 초당 레코드 {${OFFERED}}개가 다시 모두 ack를 받습니다.`,
           holds: IS_QUOTA,
           at: 'gauge:disk',
         },
       },
       {
         en: 'The quota, for audit and billing',
-        ko: 'audit와 billing을 붙잡는 할당량',
+        ko: 'audit과 billing을 붙잡는 할당량',
         holds: `${IS_QUOTA} && ${OTHERS_THROTTLED}`,
         reply: {
           en: 'A quota belongs to a client.id, not to a topic. billing was never throttled, and its lag is {positionLag("billing")} records.',
@@ -79,7 +79,7 @@ export const loadQuota: Lesson = {
         holds: `${IS_QUOTA} && !${OTHERS_THROTTLED}`,
         reply: {
           en: `Correct. audit is throttled, and all {${OFFERED}} of the producer’s records per second are acknowledged again.`,
-          ko: `맞습니다. audit는 스로틀링되고, 프로듀서의 초당 레코드 {${OFFERED}}개는 다시 모두 ack를 받습니다.`,
+          ko: `맞습니다. audit은 스로틀링되고, 프로듀서의 초당 레코드 {${OFFERED}}개는 다시 모두 ack를 받습니다.`,
           holds: IS_QUOTA,
           at: 'audit',
         },
@@ -88,20 +88,20 @@ export const loadQuota: Lesson = {
   },
   task: {
     en: 'Give the producer its throughput back, without stopping audit. Set a quota from audit’s menu, or with the button below.',
-    ko: 'audit를 멈추지 않고 프로듀서의 처리량을 되찾으세요. audit의 메뉴나 아래 버튼으로 할당량을 거세요.',
+    ko: 'audit을 멈추지 않고 프로듀서의 처리량을 되찾으세요. audit의 메뉴나 아래 버튼으로 할당량을 거세요.',
     showsActions: true,
     goals: [
-      { en: 'A broker throttles audit', ko: '브로커가 audit를 스로틀링한다', when: `count("${THROTTLED}") > 0` },
+      { en: 'A broker throttles audit', ko: '브로커가 audit을 스로틀링한다', when: `count("${THROTTLED}") > 0` },
       {
         en: `${REPLAY_LOAD} records per second are acknowledged while audit runs`,
-        ko: `audit가 실행 중인 채로 초당 레코드 ${REPLAY_LOAD}개가 ack를 받는다`,
+        ko: `audit이 실행 중인 채로 초당 레코드 ${REPLAY_LOAD}개가 ack를 받는다`,
         when: `${keepsUpWith(REPLAY_LOAD)} && ${IS_QUOTA} && has(bottleneckHosts(), "audit")`,
       },
     ],
     hints: [
       {
         en: 'A consumer’s quota is consumer_byte_rate. It helps only if it is well below what audit now reads from each broker.',
-        ko: '컨슈머의 할당량은 consumer_byte_rate입니다. audit가 지금 각 브로커에서 읽는 양보다 충분히 낮아야 효과가 있습니다.',
+        ko: '컨슈머의 할당량은 consumer_byte_rate입니다. audit이 지금 각 브로커에서 읽는 양보다 충분히 낮아야 효과가 있습니다.',
       },
       { en: `Click “${SET.en}”, and wait for a few seconds.`, ko: `‘${SET.ko}’을 누르고 몇 초 기다리세요.` },
     ],
@@ -123,7 +123,7 @@ export const loadQuota: Lesson = {
     },
     {
       en: `A quota adds no capacity. audit may read {${QUOTA} * brokerCount() / 1000} kB/s from the {brokerCount()} brokers together, which is less than the producer writes. Its lag of {${LAG}} records can only grow.`,
-      ko: `할당량이 용량을 늘려 주지는 않습니다. audit는 브로커 {brokerCount()}대에서 합쳐 {${QUOTA} * brokerCount() / 1000} kB/s만 읽을 수 있어 프로듀서가 쓰는 양에 못 미칩니다. 지금 레코드 {${LAG}}개인 랙은 늘어나기만 합니다.`,
+      ko: `할당량이 용량을 늘려 주지는 않습니다. audit은 브로커 {brokerCount()}대에서 합쳐 {${QUOTA} * brokerCount() / 1000} kB/s만 읽을 수 있어 프로듀서가 쓰는 양에 못 미칩니다. 지금 레코드 {${LAG}}개인 랙은 늘어나기만 합니다.`,
       holds: `${QUOTA} * brokerCount() < ${OFFERED} * bytesPerRecord("producer-1")`,
       at: 'audit',
     },
