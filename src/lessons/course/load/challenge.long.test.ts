@@ -128,6 +128,18 @@ test(
   TIMEOUT_MS,
 );
 
+test(
+  'the seconds before the kill do not count',
+  () => {
+    const player = beforeTheKill();
+    wait(player, 12);
+    player.give({ type: 'killProcess', machine: String(valueOf(player, 'busiestBroker()')) });
+    wait(player, 0.2);
+    expect(valueOf(player, SURVIVED)).toBe(false);
+  },
+  TIMEOUT_MS,
+);
+
 test.each(Object.entries({ ...CHEATS, ...(IS_SWEEP ? MORE_CHEATS : {}) }))(
   'the same cluster fails with %s',
   (_, attempt) => expect(survives(attempt)).toBe(false),

@@ -1,3 +1,4 @@
+import { MEASURED_SECONDS } from '../../../projection/load-view.ts';
 import { smallProducer } from '../../../scenario/format/small-machines.ts';
 import { usesAcksAll } from '../../format/conditions.ts';
 import { EMPTY_PARTS } from '../../format/lesson-json.ts';
@@ -74,7 +75,7 @@ export const loadChallenge: Lesson = {
       {
         en: `With no further action, the load is carried for ${AFTER_S} seconds`,
         ko: `더 손대지 않고 ${AFTER_S}초 동안 부하를 감당한다`,
-        when: `${carriesFor(AFTER_S)} && ${KEEPS_THE_RULES} && ${KILLED_THE_BUSIEST} && ${KILL_WAS_LAST}`,
+        when: `${carriesFor(AFTER_S)} && ${KEEPS_THE_RULES} && ${KILLED_THE_BUSIEST} && ${KILL_WAS_LAST} && sinceAction() > ${AFTER_S + MEASURED_SECONDS}`,
       },
     ],
     deadEnds: [
