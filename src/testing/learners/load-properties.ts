@@ -96,6 +96,8 @@ function checkChanges({ atUs, changes, points, bottleneck, isSteady }: LoadView,
   const actionsIn = (seconds: number): readonly number[] =>
     world.commands
       .filter((issued) => isAction(issued) && issued.atUs >= atUs - seconds * SECOND_US && issued.atUs < world.nowUs)
+      // One more record is no change of the load.
+      .filter(({ command }) => command.type !== 'produce')
       .map(({ id }) => id);
   const marked = changes.flatMap(({ commandIds }) => commandIds);
   check(

@@ -61,8 +61,6 @@ function labelsOf(servers: Servers, strings: PanelDictionary, command: ActionCom
       return changes.linkRestored;
     case 'slowDisk':
       return changes.diskSpeed;
-    case 'produce':
-      return strings.timeline.yourMessage;
     default:
       return commandText(servers, strings, command);
   }

@@ -21,25 +21,28 @@ async function putUnderLoad(mode = 'kraft'): Promise<LivePage> {
   return page;
 }
 
-test('Put it under load opens Cluster in the same mode, where additions suit the small machines', async () => {
-  const page = await putUnderLoad('zookeeper');
-  expect([page.state.view.run.mode, page.state.uiState.level]).toEqual(['zookeeper', 'cluster']);
-  for (let i = 0; i < 2; i++) await choose(page, { kind: 'topic', topic: 'orders' }, /^Add a partition/);
-  addProducer(page.playground);
-  addGroup(page.playground);
-  await page.until(() => {
-    const { partitions, configs } = page.state.view;
-    expect(partitions.filter(({ topic }) => topic === 'orders').map(({ replicas }) => replicas.join(''))).toEqual([
-      '123',
-      '231',
-      '312',
-    ]);
-    expect(Object.fromEntries(configs.clients.map((one) => [one.name, one.configs]))).toMatchObject({
-      'producer-2': { 'buffer.memory': '147456' },
-      audit: { 'auto.offset.reset': 'earliest', 'max.partition.fetch.bytes': '16384' },
+test.each(['kraft', 'zookeeper'])(
+  'Put it under load opens Cluster with %s, where additions suit the small machines',
+  async (mode) => {
+    const page = await putUnderLoad(mode);
+    expect([page.state.view.run.mode, page.state.uiState.level]).toEqual([mode, 'cluster']);
+    for (let i = 0; i < 2; i++) await choose(page, { kind: 'topic', topic: 'orders' }, /^Add a partition/);
+    addProducer(page.playground);
+    addGroup(page.playground);
+    await page.until(() => {
+      const { partitions, configs } = page.state.view;
+      expect(partitions.filter(({ topic }) => topic === 'orders').map(({ replicas }) => replicas.join(''))).toEqual([
+        '123',
+        '231',
+        '312',
+      ]);
+      expect(Object.fromEntries(configs.clients.map((one) => [one.name, one.configs]))).toMatchObject({
+        'producer-2': { 'buffer.memory': '147456' },
+        audit: { 'auto.offset.reset': 'earliest', 'max.partition.fetch.bytes': '16384' },
+      });
     });
-  });
-});
+  },
+);
 
 test('a group’s quota is validated, applied to each of its client ids, and removed', async () => {
   const page = await putUnderLoad();

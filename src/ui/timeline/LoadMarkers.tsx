@@ -7,7 +7,6 @@ import type { Span } from './span.ts';
 
 /** The commands that the timeline marks in every run. */
 const MARKED: ReadonlySet<ActionCommand['type']> = new Set([
-  'produce',
   'killProcess',
   'stopProcess',
   'pauseProcess',
