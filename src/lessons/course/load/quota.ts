@@ -10,7 +10,6 @@ const QUOTA = `latest("${THROTTLED}", "quotaBytesPerSecond")`;
 const DELAY_S = `round(first("${THROTTLED}", "throttleTimeMs") / 1000, 1)`;
 const OTHERS_THROTTLED = `(count("ClientThrottled") > count("${THROTTLED}"))`;
 const IS_QUOTA = '(bottleneck() == "quota")';
-const LAG = 'positionLag("audit")';
 const READING = 'gaugePart("b1", "disk", "reading")';
 
 export const loadQuota: Lesson = {
@@ -47,8 +46,8 @@ export const loadQuota: Lesson = {
   ],
   prediction: {
     question: {
-      en: `You give audit a quota of ${BYTE_RATE} bytes per second. What is the bottleneck then?`,
-      ko: `audit에 초당 ${BYTE_RATE}바이트의 할당량을 겁니다. 그러면 무엇이 병목일까요?`,
+      en: `You give audit a quota of ${BYTE_RATE} bytes per second. Which limit holds whom back then?`,
+      ko: `audit에 초당 ${BYTE_RATE}바이트의 할당량을 겁니다. 그러면 어떤 한계가 누구를 붙잡을까요?`,
     },
     answers: [
       {
@@ -59,7 +58,7 @@ export const loadQuota: Lesson = {
           en: `audit now fetches so rarely that the disks have time to write. All {${OFFERED}} records per second are acknowledged again.`,
           ko: `audit이 드물게 가져가므로 디스크에 쓸 시간이 생겼습니다. 초당 레코드 {${OFFERED}}개가 다시 모두 ack를 받습니다.`,
           holds: IS_QUOTA,
-          at: 'gauge:disk',
+          at: 'chart:throughput',
         },
       },
       {
@@ -81,7 +80,7 @@ export const loadQuota: Lesson = {
           en: `Correct. audit is throttled, and all {${OFFERED}} of the producer’s records per second are acknowledged again.`,
           ko: `맞습니다. audit은 스로틀링되고, 프로듀서의 초당 레코드 {${OFFERED}}개는 다시 모두 ack를 받습니다.`,
           holds: IS_QUOTA,
-          at: 'audit',
+          at: 'chart:throughput',
         },
       },
     ],
@@ -122,8 +121,8 @@ export const loadQuota: Lesson = {
       at: 'gauge:disk@b1',
     },
     {
-      en: `A quota adds no capacity. audit may read {${QUOTA} * brokerCount() / 1000} kB/s from the {brokerCount()} brokers together, which is less than the producer writes. Its lag of {${LAG}} records can only grow.`,
-      ko: `할당량이 용량을 늘려 주지는 않습니다. audit은 브로커 {brokerCount()}대에서 합쳐 {${QUOTA} * brokerCount() / 1000} kB/s만 읽을 수 있어 프로듀서가 쓰는 양에 못 미칩니다. 지금 레코드 {${LAG}}개인 랙은 늘어나기만 합니다.`,
+      en: `A quota adds no capacity. audit may read {${QUOTA} * brokerCount() / 1000} kB/s from the {brokerCount()} brokers together, which is less than the producer writes. Its lag can only grow.`,
+      ko: `할당량이 용량을 늘려 주지는 않습니다. audit은 브로커 {brokerCount()}대에서 합쳐 {${QUOTA} * brokerCount() / 1000} kB/s만 읽을 수 있어 프로듀서가 쓰는 양에 못 미칩니다. 그래서 랙은 늘어나기만 합니다.`,
       holds: `${QUOTA} * brokerCount() < ${OFFERED} * bytesPerRecord("producer-1")`,
       at: 'audit',
     },
