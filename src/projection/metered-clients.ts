@@ -1,6 +1,6 @@
 import type { BrokerState } from '../engine/broker/state/broker-state.ts';
 import { mapEntries, mapKeys } from '../engine/kernel/persistent-map.ts';
-import { QUOTA_KINDS, type QuotaKind } from '../engine/metadata/client-quotas.ts';
+import { DEFAULT_CLIENT, QUOTA_KINDS, type QuotaKind } from '../engine/metadata/client-quotas.ts';
 
 /** A client id whose produced or fetched bytes a broker measures. */
 export interface MeteredClient {
@@ -13,13 +13,19 @@ export function meteredClientsOf({ clientQuotas }: BrokerState): readonly Metere
   return QUOTA_KINDS.flatMap((kind) => mapKeys(clientQuotas[kind].sensors).map((clientId) => ({ kind, clientId })));
 }
 
-/** The quota of a client id, or with `DEFAULT_CLIENT` the default. */
-export interface AppliedQuota extends MeteredClient {
+export interface AppliedQuota {
+  readonly kind: QuotaKind;
+  /** This is null for the default quota. */
+  readonly clientId: string | null;
   readonly bytesPerSecond: number;
 }
 
 export function quotasOf({ clientQuotas }: BrokerState): readonly AppliedQuota[] {
   return QUOTA_KINDS.flatMap((kind) =>
-    mapEntries(clientQuotas[kind].limits).map(([clientId, bytesPerSecond]) => ({ kind, clientId, bytesPerSecond })),
+    mapEntries(clientQuotas[kind].limits).map(([clientId, bytesPerSecond]) => ({
+      kind,
+      clientId: clientId === DEFAULT_CLIENT ? null : clientId,
+      bytesPerSecond,
+    })),
   );
 }

@@ -2,7 +2,6 @@ import { validateTopicName } from '../../engine/broker/metadata/topic-name.ts';
 import type { Scenario, ClusterMode } from '../../engine/world/scenario.ts';
 import { threeBrokers, CITY_KEYS, groupMemberOf, QUICK_METADATA } from '../format/building-blocks.ts';
 import { inOneLanguage } from '../../engine/kernel/language.ts';
-import type { RunIntro } from '../links/shared-run.ts';
 import { onSmallMachines } from './under-load.ts';
 
 /** The zones of the brokers and clients in each layout. A tie-breaker is one more zone, with one server of the quorum. */
@@ -79,13 +78,18 @@ export function validateSettings(settings: ClusterSettings): SettingsError | nul
   return settings.minIsr > settings.replicationFactor ? { kind: 'tooFewReplicas', field: 'minIsr' } : null;
 }
 
+interface Intro {
+  readonly title: string;
+  readonly note: string;
+}
+
 /** Returns a scenario with one topic, one producer of readable values and one consumer group. */
-export function newClusterScenario(settings: ClusterSettings, intro: RunIntro): Scenario {
+export function newClusterScenario(settings: ClusterSettings, intro: Intro): Scenario {
   const scenario = withUnlimitedMachines(settings, intro);
   return settings.machines === 'small' ? onSmallMachines(scenario) : scenario;
 }
 
-function withUnlimitedMachines(settings: ClusterSettings, { title, note }: RunIntro): Scenario {
+function withUnlimitedMachines(settings: ClusterSettings, { title, note }: Intro): Scenario {
   const { mode, zookeeperServers, brokers, topic, partitions, replicationFactor, minIsr, acks, consumers } = settings;
   const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
   const racks: readonly string[] = ZONE_LAYOUTS[settings.zones];

@@ -1,4 +1,3 @@
-import { sum } from 'd3-array';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { isAction } from '../../projection/issued-commands.ts';
 import { CHARTED_SECONDS, MEASURED_SECONDS, type LoadView } from '../../projection/load-view.ts';
@@ -25,6 +24,10 @@ export function checkLoad(load: LoadView | null, oracle: Oracle): void {
   checkGauges(load);
   checkThrottling(load, oracle);
   checkChanges(load, oracle);
+}
+
+function sum<Item>(items: readonly Item[], valueOf: (item: Item) => number): number {
+  return items.reduce((total, item) => total + valueOf(item), 0);
 }
 
 function checkClose(property: string, name: string, shown: number, actual: number): void {
@@ -62,7 +65,12 @@ function checkLatency({ acknowledgment, points }: LoadView, events: readonly Tra
     'no part of a latency is negative',
     JSON.stringify(acknowledgment),
   );
-  checkClose('the parts add up to the latency', 'their sum', sum(parts), latencyMs ?? 0);
+  checkClose(
+    'the parts add up to the latency',
+    'their sum',
+    sum(parts, (ms) => ms),
+    latencyMs ?? 0,
+  );
   const acknowledged = events.flatMap((event) =>
     event.type === 'RecordsAcknowledged' && event.acks !== 0 ? event : [],
   );

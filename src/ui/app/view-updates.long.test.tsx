@@ -6,7 +6,7 @@ import { startPlayground } from '../../app/playground.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { View } from '../../projection/view.ts';
 import { loadPanelStrings, loadStrings } from '../i18n/dictionary.ts';
-import { TruncatedName } from '../stage/shared/TruncatedName.tsx';
+import { TruncatedName } from '../components/TruncatedName.tsx';
 import { StageAnnouncer } from '../stage/frame/StageAnnouncer.tsx';
 import { InvariantsFold } from '../panels/Invariants.tsx';
 import { showChecks } from '../../app/store/panels.ts';

@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import { measure } from '../interactions/measure.ts';
 import { placeMarkLabels, type TimeWindow } from '../layout/timeline-layout.ts';
-import { SvgText } from '../stage/shared/SvgText.tsx';
+import { SvgText } from '../components/SvgText.tsx';
 import type { ChartInput, PlacedChart, PlacedLine } from './chart-lines.ts';
 
 /** The style of a line. Lines must differ by more than colour. */

@@ -1,7 +1,7 @@
 import type { Servers } from '../../engine/metadata/hosts.ts';
 import type { ActionCommand, ActionView } from '../../projection/issued-commands.ts';
 import type { PanelDictionary } from '../i18n/panel-strings-en.ts';
-import { commandText } from '../timeline/branch-text.ts';
+import { commandText } from '../i18n/command-text.ts';
 
 /** Returns the short label with which the charts and the timeline mark a change to a run under load. */
 export function changeLabel(servers: Servers, strings: PanelDictionary, { commands }: ActionView): string {

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
-import { DEFAULT_CLIENT, QUOTA_KEYS, type QuotaKind } from '../../engine/metadata/client-quotas.ts';
+import type { QuotaKind } from '../../engine/metadata/client-quotas.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { View } from '../../projection/view.ts';
 import { Progress } from '../commands/Progress.tsx';
@@ -18,6 +18,7 @@ interface QuotaOwner {
 const MAX_BYTES_PER_SECOND = 1_000_000_000_000;
 /** These slow a client on small machines down without stopping it. */
 const SUGGESTED: Readonly<Record<QuotaKind, number>> = { produce: 10_000, fetch: 2000 };
+const QUOTA_KEYS = { produce: 'producer_byte_rate', fetch: 'consumer_byte_rate' } as const;
 const RATE_FIELDS = { produce: 'producerByteRate', fetch: 'consumerByteRate' } as const;
 
 /** Sets or removes the quota of the selected client, or of each member of the selected group. */
@@ -66,7 +67,7 @@ export function QuotaDialog() {
         />
       </Field>
       <p className={rate === null ? 'outlook bad' : 'note'} role="status">
-        {rate === null ? strings.invalid : statusText(strings, quotas, quotaOf(brokers, kind, DEFAULT_CLIENT))}
+        {rate === null ? strings.invalid : statusText(strings, quotas, quotaOf(brokers, kind, null))}
       </p>
       <Progress progress={progress} />
     </Modal>
@@ -85,7 +86,7 @@ function ownerOf({ view, uiState: { selected } }: PlaygroundState): QuotaOwner {
   };
 }
 
-function quotaOf(brokers: View['brokers'], kind: QuotaKind, clientId: string): number | null {
+function quotaOf(brokers: View['brokers'], kind: QuotaKind, clientId: string | null): number | null {
   const applied = brokers.find(({ process }) => process === 'running')?.quotas;
   return applied?.find((one) => one.kind === kind && one.clientId === clientId)?.bytesPerSecond ?? null;
 }

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { useStrings } from '../context/playground-context.tsx';
 import { measure } from '../interactions/measure.ts';
 import type { FlowLayout } from '../layout/flow-layout.ts';
-import { SvgText } from '../stage/shared/SvgText.tsx';
+import { SvgText } from '../components/SvgText.tsx';
 import type { FlowColumn } from './use-columns.ts';
 
 export const HEAD_PIXELS = 54;

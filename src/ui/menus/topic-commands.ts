@@ -1,6 +1,5 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { findCommandResult } from '../../app/store/selectors.ts';
-import { LIMITS } from '../../engine/kernel/limits.ts';
 import type { Command } from '../../engine/world/command.ts';
 import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { SLOW_MS, type Member, type Reader } from '../../projection/lanes/readers.ts';
@@ -30,6 +29,9 @@ export function addPartition(state: Pick<PlaygroundState, 'view'>, topic: string
   return growTopic(state.view, topic, { count, totalCount: count + 1 });
 }
 
+/** Among more partitions than this, one leader more or less makes no difference. */
+const MAX_PLACED_PARTITIONS = 100;
+
 /**
  * Returns the command that raises a topic's partition count. A KRaft controller starts at a random broker, which under
  * load often leaves the busiest one with two leaders. So with hardware the command names the replicas, and continues
@@ -45,7 +47,7 @@ export function growTopic(
   const brokerIds = aliveBrokers(view).toSorted((a, b) => a - b);
   const isPlacedHere =
     view.run.hardware !== undefined && view.zones.length === 0 && first.length > 0 && first.length <= brokerIds.length;
-  if (!isPlacedHere || totalCount <= count || totalCount > LIMITS.partitions) return command;
+  if (!isPlacedHere || totalCount <= count || totalCount > MAX_PLACED_PARTITIONS) return command;
   const start =
     Math.max(
       0,

@@ -1,7 +1,6 @@
 import type { PlaygroundState } from '../../app/store/playground-store.ts';
 import { shownDisk } from '../../app/store/shown-disk.ts';
 import { brokerHost } from '../../engine/metadata/hosts.ts';
-import { ADMIN_HOST } from '../../engine/world/cluster.ts';
 import { committedOffsetOf } from '../../projection/committed.ts';
 import type { Removal, ReplicaDiskView } from '../../projection/disk/replica-disk-view.ts';
 import { brokerById, replicaOn } from '../../projection/lookup.ts';
@@ -73,7 +72,7 @@ function changeReports(context: Context): readonly DiskReport[] {
   const isAwaited = action?.commands[0]?.type === 'alterConfig' && view.nowUs < action.atUs + RECENT_US;
   // With a small page cache, write-back never stops and a replay waits in every Fetch, so neither is news.
   const isWrittenBack = write?.by === 'writeBack' && disk.pageCache === undefined;
-  const isOneOfMany = disk.pageCache?.isFull === true && lookup?.client !== ADMIN_HOST;
+  const isOneOfMany = disk.pageCache?.isFull === true && !view.admins.some(({ host }) => host === lookup?.client);
   const events = [...startReports(context), ...(removal === undefined ? [] : removalReports(context, removal))];
   return [
     // A lookup stays, although retention or the cleaner goes on.

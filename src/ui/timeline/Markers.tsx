@@ -4,7 +4,7 @@ import { usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Glyph } from '../components/Icon.tsx';
 import { measure } from '../interactions/measure.ts';
 import { clockText, separatorsOf, placeMarkLabels } from '../layout/timeline-layout.ts';
-import { SvgText } from '../stage/shared/SvgText.tsx';
+import { SvgText } from '../components/SvgText.tsx';
 import { MERGE_PIXELS, mergeMarkers, type PlacedMarker, eventsForSimple, eventsForNetwork } from './merge-markers.ts';
 import { LABEL_Y, labelSize, LINE_Y, type Span, xAtTime } from './span.ts';
 import { clockStartUs } from '../../app/store/selectors.ts';

@@ -1,10 +1,9 @@
-import type { Command } from '../../engine/world/command.ts';
 import type { Difference, Leadership } from '../../projection/compare/differences.ts';
 import { idList } from '../../projection/narration/format.ts';
 import type { Branch } from '../../runtime/api/time.ts';
-import { writeCommand } from '../../scenario/links/write-command.ts';
+import { commandText, machineName } from '../i18n/command-text.ts';
 import type { Dictionary } from '../i18n/en.ts';
-import { brokerIdOf, type Servers } from '../../engine/metadata/hosts.ts';
+import type { Servers } from '../../engine/metadata/hosts.ts';
 
 /** Returns the name that the user gave a branch, or else one based on its first command. */
 export function branchName(servers: Servers, strings: Dictionary, { name, parent, firstCommand }: Branch): string {
@@ -13,34 +12,6 @@ export function branchName(servers: Servers, strings: Dictionary, { name, parent
   return firstCommand === null
     ? strings.time.whatIfNothing
     : strings.time.whatIf(commandText(servers, strings, firstCommand));
-}
-
-/** Describes a command briefly. Commands without a translation use the link syntax. */
-export function commandText(servers: Servers, strings: Dictionary, command: Command): string {
-  const { did } = strings.time;
-  switch (command.type) {
-    case 'killProcess':
-    case 'stopProcess':
-    case 'pauseProcess':
-    case 'resumeProcess':
-    case 'powerOff':
-    case 'replaceDisk':
-    case 'start':
-      return did[command.type](machineName(servers, strings, command.machine));
-    case 'cutLink':
-      return did.cutLink(machineName(servers, strings, command.from), machineName(servers, strings, command.to));
-    case 'zone':
-      return strings.zones.command[command.action](command.rack);
-    case 'siteReload':
-      return did.siteReload;
-    default:
-      return writeCommand(command) ?? command.type;
-  }
-}
-
-function machineName(servers: Servers, { stage }: Dictionary, host: string): string {
-  const brokerId = brokerIdOf(servers, host);
-  return brokerId === null ? host : stage.broker(brokerId);
 }
 
 /** Describes one difference between two branches. */

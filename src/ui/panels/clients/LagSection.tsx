@@ -3,7 +3,7 @@ import { committedSeries, lagSeries, offsetSeries, positionSeries } from '../../
 import { lagSamples } from '../../charts/lag-samples.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import type { NamedLine } from '../../charts/LineChart.tsx';
-import { TimelineChart } from '../../charts/TimelineChart.tsx';
+import { TimelineChart } from '../metrics/TimelineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { measure } from '../../interactions/measure.ts';
 import { fitDistinctName } from '../../layout/distinct-name.ts';

@@ -4,7 +4,7 @@ import type { RebalanceMember, RebalanceView } from '../../../projection/clients
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { useSize } from '../../interactions/use-size.ts';
 import { clockText } from '../../layout/timeline-layout.ts';
-import { SvgText } from '../../stage/shared/SvgText.tsx';
+import { SvgText } from '../../components/SvgText.tsx';
 
 const NAME_WIDTH = 84;
 const ROW = 24;

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { TransitionTable } from '../../../projection/controller/controller-view.ts';
 import { layoutStatechart, type PlacedEdge, type PlacedState } from '../../layout/statechart-layout.ts';
-import { SvgText } from '../../stage/shared/SvgText.tsx';
+import { SvgText } from '../../components/SvgText.tsx';
 import { usePanelStrings } from '../../context/playground-context.tsx';
 
 interface StateChartProps<State extends string> {

@@ -1,7 +1,7 @@
 import type { LossView, ReplicaView } from '../../../projection/view.ts';
 import { useStrings, usePage } from '../../context/playground-context.tsx';
 import { epochAt, spreadLabels } from '../../layout/tank-window.ts';
-import { SvgText } from '../../stage/shared/SvgText.tsx';
+import { SvgText } from '../../components/SvgText.tsx';
 import { committedOffsetOf } from '../../../projection/committed.ts';
 
 export const LENS_HEIGHT = 198;

@@ -4,7 +4,7 @@ import type { LossView, PartitionView, ReplicaView } from '../../../projection/v
 import { useStrings } from '../../context/playground-context.tsx';
 import { levelOf, offsetInRow, ownWindow, tankWindow, type TankWindow } from '../../layout/tank-window.ts';
 import { replicaAppearance } from '../../stage/shared/appearance.ts';
-import { SvgText } from '../../stage/shared/SvgText.tsx';
+import { SvgText } from '../../components/SvgText.tsx';
 import { EpochStripes } from '../../stage/tank/Records.tsx';
 import { Tank } from '../../stage/tank/Tank.tsx';
 import { LensLines, LABELS_WIDTH, LENS_HEIGHT, LENS_TOP } from './LensLines.tsx';

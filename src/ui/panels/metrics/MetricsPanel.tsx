@@ -11,7 +11,7 @@ import { focusKey } from '../../../app/store/selectors.ts';
 import { usePlayground, usePanelStrings } from '../../context/playground-context.tsx';
 import { usePaletteHandle } from '../../context/palette-handles.ts';
 import type { NamedLine } from '../../charts/LineChart.tsx';
-import { TimelineChart } from '../../charts/TimelineChart.tsx';
+import { TimelineChart } from './TimelineChart.tsx';
 import { useSeries } from '../../charts/use-series.ts';
 import { Icon } from '../../components/Icon.tsx';
 import type { PanelDictionary } from '../../i18n/panel-strings-en.ts';

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import type { View } from '../../../projection/view.ts';
-import { usePlayground } from '../../context/playground-context.tsx';
-import { measure } from '../../interactions/measure.ts';
-import { fitDistinctName } from '../../layout/distinct-name.ts';
-import type { TextStyle } from '../../layout/text-measure.ts';
+import type { View } from '../../projection/view.ts';
+import { usePlayground } from '../context/playground-context.tsx';
+import { measure } from '../interactions/measure.ts';
+import { fitDistinctName } from '../layout/distinct-name.ts';
+import type { TextStyle } from '../layout/text-measure.ts';
 
 /** Renders a truncated but distinct name inside an SVG `text`. The full name appears on hover. */
 export function TruncatedName({

@@ -1,6 +1,6 @@
-import { clockText } from '../layout/timeline-layout.ts';
-import { useTimeWindow } from '../timeline/use-time-window.ts';
-import { LineChart, type LineChartProps } from './LineChart.tsx';
+import { clockText } from '../../layout/timeline-layout.ts';
+import { useTimeWindow } from '../../timeline/use-time-window.ts';
+import { LineChart, type LineChartProps } from '../../charts/LineChart.tsx';
 
 /** Draws a line chart over the run's recent time. */
 export function TimelineChart(props: Omit<LineChartProps, 'window' | 'formatTime'>) {

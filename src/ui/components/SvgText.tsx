@@ -1,7 +1,7 @@
 import { memo, type CSSProperties } from 'react';
-import type { TermId } from '../../i18n/terms.ts';
-import { measure } from '../../interactions/measure.ts';
-import { fitText } from '../../layout/text-measure.ts';
+import type { TermId } from '../i18n/terms.ts';
+import { measure } from '../interactions/measure.ts';
+import { fitText } from '../layout/text-measure.ts';
 import { TruncatedName } from './TruncatedName.tsx';
 
 interface SvgTextProps {
