@@ -108,6 +108,14 @@ export interface ClientQuotaView {
   readonly bytesPerSecond: number | null;
 }
 
+export interface ProducerSetup {
+  readonly acks: -1 | 0 | 1;
+  readonly batchBytes: number;
+  readonly bufferBytes: number;
+  /** The partitions of its topic that have a leader. */
+  readonly partitionCount: number;
+}
+
 export interface ProducerLoadView {
   readonly host: HostName;
   readonly offeredPerSecond: number;
@@ -121,6 +129,7 @@ export interface ProducerLoadView {
   readonly bufferWaitShare: number;
   /** The part of `buffer.memory` that is in use at the end. */
   readonly bufferUse: number;
+  readonly setup: ProducerSetup;
   readonly quota: ClientQuotaView;
   readonly isHeldBack: boolean;
   readonly isThrottled: boolean;
@@ -148,6 +157,8 @@ export interface LinkLoadView {
   readonly brokerId: BrokerId;
   readonly peer: HostName;
   readonly kind: 'producers' | 'followers' | 'consumers' | 'move';
+  /** Whether the broker had to read some of the batches from its disk. */
+  readonly isFromDisk: boolean;
   readonly bytesPerSecond: number;
 }
 

@@ -40,9 +40,13 @@ test.each(['level=detailed', 'embed', 'embed=minimal'])('?%s opens the level tha
   expect(open([], { declared: 1 })).toBe('replicas with Details');
 });
 
-test.each(['', 'level=simple', 'embed&level=simple', 'embed&pace=auto'])('?%s opens Replicas', (search) => {
-  expect(pageWith(search).open([3])).toBe('replicas');
-});
+test.each(['', 'level=simple', 'embed&level=simple', 'embed&pace=auto'])(
+  '?%s opens Replicas, unless the run has hardware',
+  (search) => {
+    expect(pageWith(search).open([3])).toBe('replicas');
+    expect(pageWith(search).open([3], { limits: { hardware: {} } })).toBe('cluster');
+  },
+);
 
 test('a link that names a level keeps it, whatever the settings ask for', () => {
   const { open } = pageWith('level=detailed');

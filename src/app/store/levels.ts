@@ -115,7 +115,7 @@ function fullestLevelOf({
   return { level: fitsReplicas ? 'replicas' : 'cluster', showsDetails: fitsReplicas };
 }
 
-/** Opens each run at its fullest level while the settings ask for Detailed. Returns an unsubscribe function. */
+/** Opens a run at its fullest level if it has hardware, or if the settings ask for Detailed. Returns an unsubscribe function. */
 export function followDetailedSetting(store: PlaygroundStore): () => void {
   return store.subscribe((state, before) => {
     const isOpening = state.phase === 'loading' || before.view.run.scenario === '';
@@ -127,5 +127,6 @@ export function followDetailedSetting(store: PlaygroundStore): () => void {
 /** A lesson, a draft and a link that names a level all keep their own. */
 function asksForDetailed({ preferences, uiState, view }: PlaygroundState): boolean {
   const isGuided = uiState.lesson !== null || uiState.draftStartUs !== null;
-  return preferences.level === 'detailed' && view.run.scenario !== '' && !uiState.isLevelChosen && !isGuided;
+  const wantsMost = preferences.level === 'detailed' || view.run.hardware !== undefined;
+  return wantsMost && view.run.scenario !== '' && !uiState.isLevelChosen && !isGuided;
 }

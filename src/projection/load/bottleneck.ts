@@ -7,7 +7,7 @@ import type { BrokerLoad, ConsumerLoad, Gauge, LoadMeasurement, ProducerLoad } f
  * A resource that is busy for this part of the time is full. With acks=all, even the resource that limits the rate
  * idles during round trips: real Kafka's plateaus with default batches are at 81 to 93 % of its network cards.
  */
-const FULL = 0.8;
+export const FULL = 0.8;
 /** A resource that is this busy would be full after a small rise of the rate. */
 export const TIED = 0.7;
 /** A disk holds a client back only if its reads or writes wait for at least this part of the time. */

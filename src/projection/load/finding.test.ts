@@ -16,7 +16,14 @@ function ofFullCard(uses: Partial<Record<GaugePart['kind'], number>>, ...names: 
   };
   const links = names.map((name): LinkLoadView => {
     const [key = '', peer = ''] = name.split(' ');
-    return { key, peer, brokerId: 1, kind: peer === 'billing' ? 'consumers' : 'followers', bytesPerSecond: 1 };
+    return {
+      key,
+      peer,
+      brokerId: 1,
+      kind: peer === 'billing' ? 'consumers' : 'followers',
+      bytesPerSecond: 1,
+      isFromDisk: false,
+    };
   });
   const bottleneck = { limit: 'networkOut', hosts: ['b1'], client: 'p', tiedWith: [] } as const;
   const figures: LoadFigures = {
@@ -45,6 +52,7 @@ test('a card is called so many copies only if every partition sends that many, o
   expect(ofFullCard({ followers: 0.3, consumers: 0.6 }, ...FIRST).kind).toBe('card');
 });
 
-test('a reassignment is named with its share of the card', () => {
+test('a reassignment is named with its share of the card, unless that is small', () => {
   expect(ofFullCard({ followers: 0.4, consumers: 0.2, move: 0.3 }, ...FIRST)).toMatchObject({ kind: 'move', use: 0.3 });
+  expect(ofFullCard({ followers: 0.58, consumers: 0.29, move: 0.03 }, ...FIRST).kind).not.toBe('move');
 });

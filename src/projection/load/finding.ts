@@ -7,8 +7,11 @@ import {
   type BrokerResource,
   type GaugePart,
   type GaugeView,
+  type LinkLoadView,
   type LoadFigures,
+  type ProducerLoadView,
 } from '../load-view.ts';
+import { bufferBytesFor } from './buffer-size.ts';
 
 /** The figures that show why a resource is full, or what a client waits for. With several brokers, they are means. */
 export type Arithmetic =
@@ -48,6 +51,8 @@ export type Arithmetic =
       /** How long each Produce waits for it, if that is known. */
       readonly waitMs: number | null;
     }
+  /** The buffer is used up by batches that are still filling, so the producer sends them early. */
+  | { readonly kind: 'buffer'; readonly batchCount: number; readonly partitionCount: number }
   | { readonly kind: 'stalled' };
 
 interface CardUse {
@@ -60,6 +65,9 @@ export interface GaugeId {
   readonly host: HostName;
   readonly resource: BrokerResource;
 }
+
+/** A reassignment that takes less of a card does not explain why that is full. */
+const NOTABLE_MOVE = 0.15;
 
 /** Returns the figures that explain a bottleneck, from the interval in which it was measured. */
 export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardware: Hardware): Arithmetic {
@@ -75,7 +83,7 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
       const [move] = brokers
         .map(({ brokerId, gauges }) => ({ brokerId, use: shareOfPart(gauges[limit].parts, 'move') }))
         .toSorted((a, b) => b.use - a.use);
-      if (move !== undefined && move.use > 0) return { kind: 'move', ...card, ...move };
+      if (move !== undefined && move.use >= NOTABLE_MOVE) return { kind: 'move', ...card, ...move };
       const copies = limit === 'networkOut' ? copiesOf(figures, hosts, parts) : null;
       if (copies === null) return { kind: 'card', side: limit, parts, ...card };
       const eachBytesPerSecond = copies.eachUse * card.capacityBytesPerSecond;
@@ -91,7 +99,7 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
       return requestsOf(brokers, producer?.recordsPerRequest ?? null);
     case 'disk': {
       const { parts } = meanGauge(brokers, 'disk');
-      const readers = figures.consumers.filter(({ readsFromDisk }) => readsFromDisk).map(({ host }) => host);
+      const readers = replayingReaders(figures);
       return { kind: 'disk', writing: shareOfPart(parts, 'writing'), reading: shareOfPart(parts, 'reading'), readers };
     }
     case 'producerCpu':
@@ -103,6 +111,10 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
     case 'stalled':
       return { kind: limit };
     default: {
+      if (producer !== undefined && lacksBuffer(producer)) {
+        const { bufferBytes, batchBytes, partitionCount } = producer.setup;
+        return { kind: 'buffer', batchCount: Math.floor(bufferBytes / batchBytes), partitionCount };
+      }
       const part = (
         {
           followerRoundTrip: 'followersMs',
@@ -115,6 +127,23 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
       return { kind: limit, waitMs: isOwn ? (figures.acknowledgment?.[part] ?? null) : null };
     }
   }
+}
+
+/** Returns the consumers that read from the disk, unless followers read more from it than they do. */
+export function replayingReaders({ links }: LoadFigures): readonly HostName[] {
+  const cold = links.filter(({ isFromDisk }) => isFromDisk);
+  const own = cold.filter(({ kind }) => kind === 'consumers');
+  const bytesOf = (some: readonly LinkLoadView[]): number => sum(some.map(({ bytesPerSecond }) => bytesPerSecond));
+  return 2 * bytesOf(own) < bytesOf(cold) ? [] : [...new Set(own.map(({ peer }) => peer))];
+}
+
+/** Returns whether send() waits for memory although the batches leave less than half full. */
+function lacksBuffer({ setup, bufferWaitShare, bytesPerRecord, recordsPerRequest }: ProducerLoadView): boolean {
+  const { batchBytes, bufferBytes, partitionCount } = setup;
+  const requestBytes = (bytesPerRecord ?? Infinity) * (recordsPerRequest ?? Infinity);
+  return (
+    bufferWaitShare > 0 && bufferBytes < bufferBytesFor(batchBytes, partitionCount) && requestBytes < batchBytes / 2
+  );
 }
 
 /** Returns the fullest gauge of some brokers. */

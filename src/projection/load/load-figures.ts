@@ -30,8 +30,9 @@ export function machineFigures(
     consumers: load.consumers.map((consumer) => consumerFigures(interval, consumer)),
     links: [...traffic.links]
       .toSorted(([a], [b]) => (a < b ? -1 : 1))
-      .map(([, { key, brokerId, peer, kind, bytes }]) => ({
+      .map(([, { key, brokerId, peer, kind, bytes, isFromDisk }]) => ({
         key,
+        isFromDisk,
         brokerId,
         peer,
         kind,
@@ -113,6 +114,7 @@ function producerFigures({ load, traffic }: MeasuredInterval, producer: Producer
     cpuUse: busyShareOf(load, host, 'producerCpu'),
     bufferWaitShare,
     bufferUse: producer.bufferUse,
+    setup: producer.setup,
     quota: producer.quota,
     isHeldBack,
     isThrottled,

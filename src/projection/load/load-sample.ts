@@ -13,7 +13,7 @@ import { brokerHost } from '../../engine/metadata/hosts.ts';
 import type { NetworkClientState } from '../../engine/network-client/network-client.ts';
 import type { World } from '../../engine/world/world-state.ts';
 import { leadersOf, runningBrokers } from '../leaders.ts';
-import type { ClientQuotaView } from '../load-view.ts';
+import type { ClientQuotaView, ProducerSetup } from '../load-view.ts';
 
 /** The counters of the running brokers, producers and consumers at one time. Two samples give a measurement. */
 export interface LoadSample {
@@ -75,6 +75,7 @@ export interface ProducerSample
   readonly replacedUs: InstantUs;
   /** The part of `buffer.memory` that is in use. */
   readonly bufferUse: number;
+  readonly setup: ProducerSetup;
 }
 
 export interface ConsumerSample extends ClientSample, MachineSample<'consumed' | 'throttledUs'> {
@@ -171,6 +172,12 @@ function sampleProducer(
     recordsPerSecond: config.workload.recordsPerSecond,
     replacedUs: producer.successor === null ? (producer.lastReplacement?.end?.atUs ?? -1) : world.nowUs,
     bufferUse: producer.usedBytes / Math.max(1, settings.bufferBytes),
+    setup: {
+      acks: settings.acks,
+      batchBytes: settings.batchSizeBytes,
+      bufferBytes: settings.bufferBytes,
+      partitionCount: partitions.length,
+    },
     quota: quotaOf(world, net, 'produce'),
   };
 }

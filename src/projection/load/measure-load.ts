@@ -1,7 +1,7 @@
 import type { BrokerId, HostName, InstantUs } from '../../engine/kernel/units.ts';
 import type { Resource } from '../../engine/world/claim.ts';
 import type { BrokerSample, ConsumerSample, LoadSample, MachineSample, ProducerSample } from './load-sample.ts';
-import type { ClientQuotaView } from '../load-view.ts';
+import type { ClientQuotaView, ProducerSetup } from '../load-view.ts';
 
 /** The use of the machines and the progress of the clients between two samples. */
 export interface LoadMeasurement {
@@ -46,6 +46,7 @@ export interface ProducerLoad extends ClientLoad {
   /** The part of the time for which send() waited for buffer memory. */
   readonly bufferWaitShare: number;
   readonly bufferUse: number;
+  readonly setup: ProducerSetup;
   /** Whether nothing was acknowledged, or a batch waits for a partition without a leader. */
   readonly isStalled: boolean;
   readonly isFailing: boolean;
@@ -142,6 +143,7 @@ function producerLoad({ first, last, perUs }: Increase<ProducerSample>, sinceUs:
     leaders: last.leaders,
     quota: last.quota,
     bufferUse: last.bufferUse,
+    setup: last.setup,
     awaitedReplicas: last.awaitedReplicas,
     isReplaced,
     offeredPerSecond: Math.max(

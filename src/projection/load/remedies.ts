@@ -3,13 +3,15 @@ import type { Command } from '../../engine/world/command.ts';
 import { isServing } from '../leading-replica.ts';
 import type { PartitionView, View } from '../view.ts';
 import { bufferBytesFor, bufferConfigFor } from './buffer-size.ts';
+import { replayingReaders } from './finding.ts';
 import type { Bottleneck, LoadFigures, LoadSender, LoadView } from '../load-view.ts';
 
 /** A change that is worth trying against a bottleneck. */
 export type Remedy = { readonly commands: readonly Command[] } & (
-  | { readonly kind: 'batch' | 'partitions' | 'threads'; readonly count: number }
+  | { readonly kind: 'batch' | 'partitions' | 'threads' | 'lowerLoad'; readonly count: number }
   | { readonly kind: 'lz4' | 'buffer' | 'reassign' | 'elect' }
-  | { readonly kind: 'quota' | 'removeQuota'; readonly clientId: string }
+  | { readonly kind: 'quota'; readonly clientId: string; readonly bytesPerSecond: number }
+  | { readonly kind: 'removeQuota'; readonly clientId: string }
   | { readonly kind: 'restart'; readonly brokerId: BrokerId }
   /** The page chooses the new machine's name and settings. */
   | { readonly kind: 'addBroker' | 'addConsumer' }
@@ -38,19 +40,27 @@ export function remediesOf(
       ? { 'batch.size': String(FULL_BATCH_BYTES), ...bufferConfigFor(FULL_BATCH_BYTES, bufferBytes) }
       : null,
   ).map((commands): Remedy => ({ kind: 'batch', count: FULL_BATCH_BYTES, commands }));
-  const buffer = reconfigure(senders, ({ batchSizeBytes, bufferBytes }) => {
-    const wanted = bufferBytesFor(batchSizeBytes, partitions.length);
-    return bufferBytes < wanted ? { 'buffer.memory': String(wanted) } : null;
-  }).map((commands): Remedy => ({ kind: 'buffer', commands }));
+  const bufferFor = (partitionCount: number): readonly (readonly Command[])[] =>
+    reconfigure(senders, ({ batchSizeBytes, bufferBytes }) => {
+      const wanted = bufferBytesFor(batchSizeBytes, partitionCount);
+      return bufferBytes < wanted ? { 'buffer.memory': String(wanted) } : null;
+    });
+  const buffer = bufferFor(partitions.length).map((commands): Remedy => ({ kind: 'buffer', commands }));
   const lz4 = (from: readonly string[]): readonly Remedy[] =>
     reconfigure(senders, ({ codec }) => (from.includes(codec) ? { 'compression.type': 'lz4' } : null)).map(
       (commands) => ({ kind: 'lz4', commands }),
     );
-  const spread = [...restart(view), ...evenOut(view, partitions)];
-  const grow: readonly Remedy[] =
-    spread.length === 0 && partitions.every(({ adding }) => adding.length === 0)
-      ? [{ kind: 'addBroker', commands: [] }]
-      : [];
+  // Each partition fills a batch of its own, so more partitions need more memory.
+  const withBuffer = (remedy: Remedy): Remedy =>
+    remedy.kind === 'partitions'
+      ? { ...remedy, commands: [...bufferFor(remedy.count).flat(), ...remedy.commands] }
+      : remedy;
+  const isMoving = partitions.some(({ adding }) => adding.length > 0);
+  const spread = [
+    ...restart(view),
+    ...(isMoving ? lowerLoad(figures, senders) : evenOut(view, partitions).map(withBuffer)),
+  ];
+  const grow: readonly Remedy[] = spread.length === 0 && !isMoving ? [{ kind: 'addBroker', commands: [] }] : [];
   const remedies = (): readonly Remedy[] => {
     switch (limit) {
       case 'requestThreads':
@@ -98,9 +108,9 @@ function restart({ brokers }: View): readonly Remedy[] {
 function evenOut({ brokers, metadata }: View, partitions: readonly PartitionView[]): readonly Remedy[] {
   const [first] = partitions;
   const ids = brokers.map(({ brokerId }) => brokerId);
-  const isSettled =
-    brokers.every(({ process, brokerId }) => isServing(process) && metadata.liveBrokers.includes(brokerId)) &&
-    partitions.every(({ adding }) => adding.length === 0);
+  const isSettled = brokers.every(
+    ({ process, brokerId }) => isServing(process) && metadata.liveBrokers.includes(brokerId),
+  );
   if (first === undefined || !isSettled) return [];
   const { topic, replicas: firstReplicas } = first;
   const start = ids.findIndex((id) => id === firstReplicas[0]);
@@ -133,6 +143,22 @@ function evenOut({ brokers, metadata }: View, partitions: readonly PartitionView
   return commands.length === 0 ? [] : [{ kind: 'elect', commands }];
 }
 
+/** A new replica catches up only with the capacity that the load leaves, so this offers a quarter of today's rate. */
+function lowerLoad({ producers }: LoadFigures, senders: readonly LoadSender[]): readonly Remedy[] {
+  const [busiest] = producers
+    .filter(({ host, isHeldBack }) => isHeldBack && senders.some((sender) => sender.host === host))
+    .toSorted((a, b) => b.offeredPerSecond - a.offeredPerSecond);
+  const count = 5 * Math.floor((busiest?.acknowledgedPerSecond ?? 0) / 20);
+  if (busiest === undefined || count === 0) return [];
+  return [
+    {
+      kind: 'lowerLoad',
+      count,
+      commands: [{ type: 'alterProducer', client: busiest.host, workload: { recordsPerSecond: count } }],
+    },
+  ];
+}
+
 /** Kafka lets a running broker at most double its threads. */
 function moreThreads({ brokers }: LoadFigures, hosts: readonly HostName[]): readonly Remedy[] {
   const counts = brokers.map(({ threadCount }) => threadCount);
@@ -150,17 +176,25 @@ function moreThreads({ brokers }: LoadFigures, hosts: readonly HostName[]): read
 }
 
 /** Limits a consumer that replays old records, for the sake of another client. */
-function quotas({ run }: View, { consumers }: LoadFigures, client: HostName): readonly Remedy[] {
-  const replaying = consumers.find(
-    ({ host, isHeldBack, readsFromDisk, quota }) =>
-      host !== client && isHeldBack && readsFromDisk && quota.bytesPerSecond === null,
+function quotas({ run }: View, figures: LoadFigures, client: HostName): readonly Remedy[] {
+  const readers = replayingReaders(figures);
+  const replaying = figures.consumers.find(
+    ({ host, isHeldBack, quota }) =>
+      host !== client && isHeldBack && readers.includes(host) && quota.bytesPerSecond === null,
   );
   const { networkBytesPerSecond, diskBytesPerSecond } = run.hardware ?? {};
   const capacity = networkBytesPerSecond ?? diskBytesPerSecond;
   if (replaying === undefined || capacity === undefined) return [];
   const { clientId } = replaying.quota;
   const consumerByteRate = Math.round(capacity * QUOTA_SHARE);
-  return [{ kind: 'quota', clientId, commands: [{ type: 'alterClientQuotas', clientId, consumerByteRate }] }];
+  return [
+    {
+      kind: 'quota',
+      clientId,
+      bytesPerSecond: consumerByteRate,
+      commands: [{ type: 'alterClientQuotas', clientId, consumerByteRate }],
+    },
+  ];
 }
 
 function removeQuota({ producers, consumers }: LoadFigures, client: HostName): readonly Remedy[] {

@@ -19,11 +19,10 @@ export interface Traffic {
   readonly produceCounts: Map<HostName, number>;
 }
 
-export interface LinkTraffic extends Omit<LinkLoadView, 'bytesPerSecond'> {
+export interface LinkTraffic extends Omit<LinkLoadView, 'bytesPerSecond' | 'isFromDisk'> {
   readonly host: HostName;
   bytes: number;
   recordCount: number;
-  /** Whether the broker had to read some of the batches from its disk. */
   isFromDisk: boolean;
 }
 

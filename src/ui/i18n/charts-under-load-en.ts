@@ -13,6 +13,12 @@ export const loadChartsEn = {
   whereTimeWent: (time: string) => `Where one acknowledgment’s ${time} went`,
   oneAcknowledgment: (time: string) => `One acknowledgment: ${time}`,
   noAcknowledgment: (seconds: number) => `No record was acknowledged in the last ${seconds} s.`,
+  withoutAcks: {
+    acknowledged: 'sent',
+    whereTimeWent: (time: string) => `Where one record’s ${time} went`,
+    oneAcknowledgment: (time: string) => `One record: ${time}`,
+    noAcknowledgment: (seconds: number) => `No record was sent in the last ${seconds} s.`,
+  },
   measuring: 'Measuring…',
   parts: {
     batchMs: 'In a batch, unsent',

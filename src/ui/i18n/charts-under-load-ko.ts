@@ -15,6 +15,12 @@ export const loadChartsKo: Widened<typeof loadChartsEn> = {
   whereTimeWent: (time) => `ack 하나에 걸린 ${time}의 내역`,
   oneAcknowledgment: (time) => `ack 하나: ${time}`,
   noAcknowledgment: (seconds) => `최근 ${seconds}초 동안 ack를 받은 레코드가 없습니다.`,
+  withoutAcks: {
+    acknowledged: '전송됨',
+    whereTimeWent: (time) => `레코드 하나에 걸린 ${time}의 내역`,
+    oneAcknowledgment: (time) => `레코드 하나: ${time}`,
+    noAcknowledgment: (seconds) => `최근 ${seconds}초 동안 전송된 레코드가 없습니다.`,
+  },
   measuring: '측정 중…',
   parts: {
     batchMs: '배치에서 전송 대기',

@@ -8,7 +8,13 @@ const ofBrokers =
       ? `every broker’s ${part}`
       : ids.length === 1
         ? `broker ${ids[0]}’s ${part}`
-        : `the ${part} of brokers ${listWithAnd(ids)}`;
+        : `${part} on brokers ${listWithAnd(ids)}`;
+
+/** Lists the rates that are not null, or returns nothing if all are. */
+function describeParts(start: string, ...parts: readonly (readonly [rate: string | null, of: string])[]): string {
+  const present = parts.flatMap(([rate, of]) => (rate === null ? [] : `${rate} ${of}`));
+  return present.length === 0 ? '' : `${start} ${listWithAnd(present)}.`;
+}
 
 /** The Cluster level under load. Figures arrive as text, with their units. */
 export const loadEn = {
@@ -58,23 +64,26 @@ export const loadEn = {
   clientLimits: {
     producerCpu: (client: string) => `${client}’s CPU`,
     consumerProcessing: (client: string) => `${client}’s processing`,
+    buffer: (client: string) => `${client}’s buffer`,
     clientRoundTrip: (client: string) => `${client}’s round trip to the leader`,
   },
   bottleneckIs: (limit: string) => `The bottleneck is ${limit}`,
   noBottleneck: 'No bottleneck',
   arithmetic: {
-    copies: (count: number, each: string, capacity: string, isFull: boolean) =>
-      `${count} × ${each} ${isFull ? 'fills' : 'nearly fills'} ${capacity}.`,
+    copies: (count: number, each: string, capacity: string, fill: 'full' | 'nearly' | 'most') =>
+      `${count} × ${each} ${{ full: 'fills', nearly: 'nearly fills', most: 'takes most of' }[fill]} ${capacity}.`,
     card: (used: string, capacity: string) => `${used} of ${capacity} are in use.`,
     move: (used: string, brokerId: number, capacity: string) =>
       `moving replicas takes ${used} of broker ${brokerId}’s ${capacity}.`,
     requests: (count: string, ms: string, share: string, threadCount: number) =>
-      `${count} requests × ${ms} ms take ${share} of each second${threadCount === 1 ? '' : ` on ${threadCount} threads`}.`,
+      `${count} requests × ${ms} ms take about ${share} of each second${threadCount === 1 ? '' : ` on ${threadCount} threads`}.`,
     disk: (writing: string, reading: string) => `${writing} of the time goes to writing, and ${reading} to reading.`,
     perRecord: (count: string, ms: string, share: string) =>
-      `${count} records × ${ms} ms take ${share} of each second.`,
+      `${count} records × ${ms} ms take about ${share} of each second.`,
     wait: (ms: string) => `each request waits ${ms} ms for it.`,
-    nothingFull: 'no gauge is full.',
+    longestWait: 'its requests wait longest for that.',
+    buffer: (batchCount: number, partitionCount: number) =>
+      `it has room for only ${batchCount} ${batchCount === 1 ? 'batch' : 'batches'}, for ${pluralize(partitionCount, 'partition')}.`,
     quota: (client: string, rate: string | null) =>
       rate === null ? `a quota throttles ${client}.` : `a quota holds ${client} to ${rate} on each broker.`,
     keepsUp: (rate: string) => `the cluster keeps up with ${rate} records per second.`,
@@ -92,13 +101,15 @@ export const loadEn = {
         ...(followerCount === 0 ? [] : [pluralize(followerCount, 'follower')]),
         ...(readerCount === 0 ? [] : [pluralize(readerCount, 'consumer')]),
       ])}.`,
-    networkOut: (followers: string, consumers: string) =>
-      `A leader sends ${followers} to followers and ${consumers} to consumers.`,
-    networkIn: (producers: string, followers: string) =>
-      `A broker receives ${producers} from producers, and ${followers} as a follower.`,
+    networkOut: (followers: string | null, consumers: string | null) =>
+      describeParts('A leader sends', [followers, 'to followers'], [consumers, 'to consumers']),
+    networkIn: (producers: string | null, followers: string | null) =>
+      describeParts('A broker receives', [producers, 'from producers'], [followers, 'as a follower']),
+    moving: 'A reassignment adds its own traffic until it ends.',
+    buffer: 'When buffer.memory is used up, batches leave before they are full.',
     move: 'A new replica fetches the whole log from its leader, beside the new records.',
     unbatched: (fetchCount: number) =>
-      `Without batching, each record costs one Produce${fetchCount === 0 ? '' : ` and ${fetchCount} Fetch request${fetchCount === 1 ? '' : 's'}`}.`,
+      `Without batching, each record costs one Produce${fetchCount === 0 ? '' : ` and about ${fetchCount} Fetch request${fetchCount === 1 ? '' : 's'}`}.`,
     requests: 'Each Produce and each Fetch occupies a thread, however little it carries.',
     replay: (clients: readonly string[]) =>
       `Old records for ${listWithAnd(clients)} are no longer in the page cache, so they come from the disk.`,
@@ -107,14 +118,17 @@ export const loadEn = {
     producerCpu: 'send() compresses each record on the application’s thread.',
     consumerProcessing: 'The application handles one record at a time.',
     followerRoundTrip:
-      'With acks=all, the leader takes a connection’s next request only after the followers have the last.',
+      'With acks=all, a leader reads a producer’s next request only once the previous one is replicated.',
     clientRoundTrip: 'Too few requests are in flight, or each carries too little.',
     requestHandling: 'A broker handles one request of a connection at a time.',
-    diskWait: 'A broker takes a connection’s next request only when the last is written.',
+    diskWait: 'A broker reads a producer’s next request only once the previous one is written.',
     quota: 'The broker delays its requests, and reports no error.',
   },
-  shortfall: (acknowledged: string, offered: string) =>
-    `Only ${acknowledged} of ${offered} records per second are acknowledged.`,
+  shortfall: (done: string, offered: string, client: string | null) =>
+    `Only ${done} of ${client === null ? '' : `${client}’s `}${offered} records per second are acknowledged.`,
+  shortfallWithoutAcks: (done: string, offered: string, client: string | null) =>
+    `Only ${done} of ${client === null ? '' : `${client}’s `}${offered} records per second are sent.`,
+  fallingBehind: (client: string, lag: string) => `${client} is ${lag} records behind, and is not catching up.`,
   backlog: (client: string) => `${client} has a backlog of unsent batches.`,
   behind: (client: string, lag: string) => `${client} is ${lag} records behind.`,
   busiest: (limit: string, share: string) => `The busiest part is ${limit}, at ${share}.`,
@@ -142,12 +156,16 @@ export const loadEn = {
       consumerFetch: 'Fetch from consumers',
       other: 'Other requests',
     },
-    full: 'A resource counts as full from 80%, because it idles during the round trips of acks=all.',
+    full: 'A resource counts as full from 80%, because it idles between requests. It stays outlined while it is above 70%.',
+    mean: 'The headline has the mean of the outlined brokers, and this table the fullest one.',
+    notLimiting: 'This is busy, but no client is held back mainly by it.',
+    blocked:
+      'The latency counts from the moment that send() accepts a record. While the buffer is full, further records wait in the application, and that wait is in no chart.',
     metrics: {
       networkIn: 'Kafka reports this as BytesInPerSec and ReplicationBytesInPerSec.',
       networkOut: 'Kafka reports this as ReplicationBytesOutPerSec and BytesOutPerSec.',
-      disk: 'Kafka has no metric for this. Use iostat, and watch LocalTimeMs of Produce rise.',
-      requestThreads: 'Kafka reports the rest of their time as RequestHandlerAvgIdlePercent.',
+      disk: 'Appends go to the page cache, and reach the disk in bursts. Kafka has no metric for this: use iostat, and watch LocalTimeMs of Produce rise.',
+      requestThreads: 'Kafka reports the threads’ idle time as RequestHandlerAvgIdlePercent.',
       producerCpu:
         'In production, the producer’s CPU is full while the brokers are not, and bufferpool-wait-ratio is 0.',
       consumerProcessing: 'In production, records-lag-max rises while poll-idle-ratio-avg is near 0.',
@@ -155,6 +173,7 @@ export const loadEn = {
       clientRoundTrip: 'In production, the client’s request latency is far above the broker’s TotalTimeMs.',
       requestHandling: 'Kafka reports this as LocalTimeMs of Produce.',
       diskWait: 'Kafka reports this as LocalTimeMs of Produce.',
+      buffer: 'A producer reports this as a high bufferpool-wait-ratio, while batch-size-avg is far below batch.size.',
       quota: 'A client reports this as produce-throttle-time-avg or fetch-throttle-time-avg.',
       stalled: 'Kafka reports the usual causes as OfflinePartitionsCount and UnderMinIsrPartitionCount.',
     },
@@ -167,9 +186,10 @@ export const loadEn = {
     threads: (count: number) => `Use ${count} request threads`,
     lz4: 'Compress with lz4',
     buffer: 'Raise buffer.memory',
+    lowerLoad: (rate: number) => `Lower the load to ${rate} until the move ends`,
     reassign: 'Spread the replicas evenly',
     elect: 'Elect the preferred leaders',
-    quota: (clientId: string) => `Give ${clientId} a quota`,
+    quota: (clientId: string, rate: string) => `Give ${clientId} a quota of ${rate}`,
     removeQuota: (clientId: string) => `Remove ${clientId}’s quota`,
     restart: (brokerId: number) => `Restart broker ${brokerId}`,
     addBroker: 'Add a broker',

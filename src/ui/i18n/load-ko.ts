@@ -5,6 +5,11 @@ import type { loadEn } from './load-en.ts';
 const ofBrokers = (ids: readonly number[], areAll: boolean): string =>
   areAll ? '모든 브로커의' : `브로커 ${ids.join(', ')}의`;
 
+function describeParts(start: string, ...parts: readonly (readonly [of: string, rate: string | null])[]): string {
+  const present = parts.flatMap(([of, rate]) => (rate === null ? [] : `${of} ${rate}`));
+  return present.length === 0 ? '' : `${start} ${present.join(', ')}입니다.`;
+}
+
 export const loadKo: Widened<typeof loadEn> = {
   resources: {
     networkIn: '네트워크 수신',
@@ -51,22 +56,24 @@ export const loadKo: Widened<typeof loadEn> = {
   clientLimits: {
     producerCpu: (client) => `${client}의 CPU`,
     consumerProcessing: (client) => `${client}의 처리 속도`,
+    buffer: (client) => `${client}의 버퍼`,
     clientRoundTrip: (client) => koreanText`${client}(과)와 리더 사이의 왕복 시간`,
   },
   bottleneckIs: (limit) => `병목은 ${limit}입니다`,
   noBottleneck: '병목 없음',
   arithmetic: {
-    copies: (count, each, capacity, isFull) =>
-      koreanText`${count} × ${each}(이)가 ${capacity}(을)를 ${isFull ? '모두' : '거의'} 채웁니다.`,
+    copies: (count, each, capacity, fill) =>
+      koreanText`${count} × ${each}(이)가 ${capacity}(을)를 ${{ full: '모두', nearly: '거의', most: '대부분' }[fill]} 채웁니다.`,
     card: (used, capacity) => koreanText`${capacity} 중 ${used}(을)를 씁니다.`,
     move: (used, brokerId, capacity) =>
       koreanText`복제본 이동이 브로커 ${brokerId}의 ${capacity} 중 ${used}(을)를 차지합니다.`,
     requests: (count, ms, share, threadCount) =>
-      `초당 요청 ${count}개 × ${ms} ms로 ${threadCount === 1 ? '' : `스레드 ${threadCount}개의 `}사용률이 ${share}입니다.`,
+      `초당 요청 ${count}개 × ${ms} ms로 ${threadCount === 1 ? '' : `스레드 ${threadCount}개의 `}사용률이 약 ${share}입니다.`,
     disk: (writing, reading) => `사용률은 쓰기 ${writing}, 읽기 ${reading}입니다.`,
-    perRecord: (count, ms, share) => `초당 레코드 ${count}개 × ${ms} ms로 사용률이 ${share}입니다.`,
+    perRecord: (count, ms, share) => `초당 레코드 ${count}개 × ${ms} ms로 사용률이 약 ${share}입니다.`,
     wait: (ms) => `요청마다 ${ms} ms를 기다립니다.`,
-    nothingFull: '가득 찬 자원은 없습니다.',
+    longestWait: '요청이 여기서 가장 오래 기다립니다.',
+    buffer: (batchCount, partitionCount) => `파티션은 ${partitionCount}개인데 배치가 ${batchCount}개만 들어갑니다.`,
     quota: (client, rate) =>
       rate === null
         ? koreanText`할당량(quota) 때문에 ${client}(이)가 스로틀링됩니다.`
@@ -84,12 +91,14 @@ export const loadKo: Widened<typeof loadEn> = {
     copies: (followerCount, readerCount) =>
       `리더는 레코드마다 ${[...(followerCount === 0 ? [] : [`팔로워 ${followerCount}개`]), ...(readerCount === 0 ? [] : [`컨슈머 ${readerCount}개`])].join('와 ')}에 보냅니다.`,
     networkOut: (followers, consumers) =>
-      koreanText`리더는 팔로워에 ${followers}, 컨슈머에 ${consumers}(을)를 보냅니다.`,
+      describeParts('리더의 송신량은', ['팔로워', followers], ['컨슈머', consumers]),
     networkIn: (producers, followers) =>
-      koreanText`브로커는 프로듀서에게서 ${producers}, 팔로워로서 ${followers}(을)를 받습니다.`,
+      describeParts('브로커의 수신량은', ['프로듀서', producers], ['복제', followers]),
+    moving: '재할당이 끝날 때까지는 그 트래픽도 더해집니다.',
+    buffer: 'buffer.memory를 다 쓰면 배치가 차기 전에 전송됩니다.',
     move: '새 복제본은 새 레코드와 함께 로그 전체를 리더에게서 복제합니다.',
     unbatched: (fetchCount) =>
-      `배치가 없으면 레코드마다 Produce 요청 ${fetchCount === 0 ? '' : `1개와 Fetch 요청 `}${Math.max(1, fetchCount)}개가 필요합니다.`,
+      `배치가 없으면 레코드마다 Produce 요청 ${fetchCount === 0 ? '' : `1개와 Fetch 요청 약 `}${Math.max(1, fetchCount)}개가 필요합니다.`,
     requests: 'Produce와 Fetch 요청은 담긴 양이 적어도 스레드를 차지합니다.',
     replay: (clients) =>
       koreanText`${clients.join(', ')}(이)가 읽는 과거 레코드는 페이지 캐시에 없어 디스크에서 읽습니다.`,
@@ -103,7 +112,11 @@ export const loadKo: Widened<typeof loadEn> = {
     diskWait: '브로커는 앞선 요청을 기록한 뒤에야 그 연결의 다음 요청을 읽습니다.',
     quota: '브로커는 오류를 반환하지 않고 요청을 지연시킵니다.',
   },
-  shortfall: (acknowledged, offered) => `초당 레코드 ${offered}개 중 ${acknowledged}개만 ack를 받습니다.`,
+  shortfall: (done, offered, client) =>
+    `${client === null ? '' : `${client}의 `}초당 레코드 ${offered}개 중 ${done}개만 ack를 받습니다.`,
+  shortfallWithoutAcks: (done, offered, client) =>
+    `${client === null ? '' : `${client}의 `}초당 레코드 ${offered}개 중 ${done}개만 전송됩니다.`,
+  fallingBehind: (client, lag) => `${client}의 랙은 ${lag}이며 따라잡지 못하고 있습니다.`,
   backlog: (client) => `${client}에 보내지 못한 배치가 쌓여 있습니다.`,
   behind: (client, lag) => `${client}의 랙은 ${lag}입니다.`,
   busiest: (limit, share) => `사용률이 가장 높은 곳은 ${limit}(${share})입니다.`,
@@ -130,11 +143,15 @@ export const loadKo: Widened<typeof loadEn> = {
       consumerFetch: '컨슈머의 Fetch',
       other: '기타 요청',
     },
-    full: 'acks=all의 왕복 시간 동안에는 자원이 쉬므로, 사용률 80%부터 가득 찬 것으로 봅니다.',
+    full: '요청과 요청 사이에는 자원이 쉬므로 사용률 80%부터 가득 찬 것으로 봅니다. 테두리는 70%를 넘는 동안 유지됩니다.',
+    mean: '머리글은 테두리가 있는 브로커의 평균이고, 이 표는 그중 사용률이 가장 높은 브로커입니다.',
+    notLimiting: '사용률은 높지만 클라이언트를 늦추는 주된 원인은 아닙니다.',
+    blocked:
+      '지연 시간은 send()가 레코드를 받아들인 때부터 잽니다. 버퍼가 가득 찬 동안 나머지 레코드는 애플리케이션에서 기다리며, 그 시간은 차트에 없습니다.',
     metrics: {
       networkIn: '카프카 메트릭으로는 BytesInPerSec와 ReplicationBytesInPerSec입니다.',
       networkOut: '카프카 메트릭으로는 ReplicationBytesOutPerSec와 BytesOutPerSec입니다.',
-      disk: '카프카에는 이 메트릭이 없습니다. iostat을 쓰고, Produce의 LocalTimeMs가 오르는지 보세요.',
+      disk: '레코드는 페이지 캐시에 기록되었다가 한꺼번에 디스크로 갑니다. 카프카에는 이 메트릭이 없으니 iostat을 쓰고, Produce의 LocalTimeMs가 오르는지 보세요.',
       requestThreads: '카프카는 스레드가 쉬는 시간의 비율을 RequestHandlerAvgIdlePercent로 보고합니다.',
       producerCpu:
         '운영 환경에서는 브로커에 여유가 있는데 프로듀서의 CPU가 가득 차고, bufferpool-wait-ratio는 0입니다.',
@@ -143,6 +160,7 @@ export const loadKo: Widened<typeof loadEn> = {
       clientRoundTrip: '운영 환경에서는 클라이언트의 요청 지연 시간이 브로커의 TotalTimeMs보다 훨씬 깁니다.',
       requestHandling: '카프카 메트릭으로는 Produce의 LocalTimeMs입니다.',
       diskWait: '카프카 메트릭으로는 Produce의 LocalTimeMs입니다.',
+      buffer: '프로듀서 메트릭으로는 bufferpool-wait-ratio가 높고 batch-size-avg가 batch.size보다 훨씬 작습니다.',
       quota: '클라이언트 메트릭으로는 produce-throttle-time-avg 또는 fetch-throttle-time-avg입니다.',
       stalled: '흔한 원인은 카프카 메트릭 OfflinePartitionsCount와 UnderMinIsrPartitionCount에 나타납니다.',
     },
@@ -155,9 +173,10 @@ export const loadKo: Widened<typeof loadEn> = {
     threads: (count) => `요청 처리 스레드 ${count}개 사용`,
     lz4: 'lz4로 압축',
     buffer: 'buffer.memory 늘리기',
+    lowerLoad: (rate) => `이동이 끝날 때까지 부하를 초당 ${rate}개로 낮추기`,
     reassign: '복제본 고르게 재할당',
     elect: '선호 리더 선출',
-    quota: (clientId) => `${clientId}에 할당량(quota) 설정`,
+    quota: (clientId, rate) => `${clientId}에 할당량(quota) ${rate} 설정`,
     removeQuota: (clientId) => `${clientId}의 할당량(quota) 제거`,
     restart: (brokerId) => `브로커 ${brokerId} 재시작`,
     addBroker: '브로커 추가',

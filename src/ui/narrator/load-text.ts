@@ -16,8 +16,9 @@ export interface LoadText {
   readonly effect: string;
 }
 
-/** A resource that is this busy counts as completely full. */
+/** A card that is this busy counts as completely full, or as nearly full. */
 const BRIMFUL = 0.97;
+const NEARLY_FULL = 0.85;
 /** With more of its records acknowledged, a producer that is held back is only working off its backlog. */
 const SHORTFALL = 0.95;
 
@@ -25,7 +26,9 @@ export function loadTextOf(figures: LoadFigures, hardware: Hardware, strings: St
   const { bottleneck } = figures;
   if (bottleneck === null) return keepingUp(figures, strings);
   const arithmetic = arithmeticOf(figures, bottleneck, hardware);
-  const [sum, cause] = explanationOf(arithmetic, bottleneck, strings);
+  const [sum, ownCause] = explanationOf(arithmetic, bottleneck, strings);
+  const isMoving = arithmetic.kind !== 'move' && figures.links.some(({ kind }) => kind === 'move');
+  const cause = isMoving ? `${ownCause} ${strings.causes.moving}` : ownCause;
   const effect = effectOf(figures, bottleneck, strings);
   if (arithmetic.kind === 'stalled') {
     const isProducer = figures.producers.some(({ host }) => host === bottleneck.client);
@@ -37,7 +40,10 @@ export function loadTextOf(figures: LoadFigures, hardware: Hardware, strings: St
       effect,
     };
   }
-  const limit = limitName(figures, bottleneck, strings);
+  const limit =
+    arithmetic.kind === 'buffer'
+      ? strings.clientLimits.buffer(bottleneck.client)
+      : limitName(figures, bottleneck, strings);
   return {
     claim: limit === null ? strings.noBottleneck : strings.bottleneckIs(limit),
     limit,
@@ -81,7 +87,12 @@ function explanationOf(
       const { followerCount, readerCount, eachBytesPerSecond, capacityBytesPerSecond, use } = facts;
       const [each = '', capacity = ''] = [eachBytesPerSecond, capacityBytesPerSecond].map(byteRateText);
       return [
-        arithmetic.copies(followerCount + readerCount, each, capacity, use >= BRIMFUL),
+        arithmetic.copies(
+          followerCount + readerCount,
+          each,
+          capacity,
+          use >= BRIMFUL ? 'full' : use >= NEARLY_FULL ? 'nearly' : 'most',
+        ),
         causes.copies(followerCount, readerCount),
       ];
     }
@@ -91,7 +102,10 @@ function explanationOf(
     }
     case 'card': {
       const { parts, use, side, capacityBytesPerSecond: capacity } = facts;
-      const rateOf = (kind: GaugePart['kind']): string => byteRateText(shareOfPart(parts, kind) * capacity);
+      const rateOf = (kind: GaugePart['kind']): string | null => {
+        const share = shareOfPart(parts, kind);
+        return share === 0 ? null : byteRateText(share * capacity);
+      };
       return [
         arithmetic.card(byteRateText(use * capacity), byteRateText(capacity)),
         side === 'networkIn'
@@ -125,11 +139,13 @@ function explanationOf(
         arithmetic.quota(client, facts.bytesPerSecond === null ? null : byteRateText(facts.bytesPerSecond)),
         causes.quota,
       ];
+    case 'buffer':
+      return [arithmetic.buffer(facts.batchCount, facts.partitionCount), causes.buffer];
     case 'stalled':
       return ['', ''];
     default:
       return [
-        facts.waitMs === null ? arithmetic.nothingFull : arithmetic.wait(figureText(facts.waitMs)),
+        facts.waitMs === null ? arithmetic.longestWait : arithmetic.wait(figureText(facts.waitMs)),
         causes[facts.kind],
       ];
   }
@@ -137,10 +153,12 @@ function explanationOf(
 
 function effectOf({ producers, consumers }: LoadFigures, { client }: Bottleneck, strings: Strings): string {
   const producer = producers.find(({ host }) => host === client);
-  if (producer === undefined)
-    return strings.behind(client, figureText(consumers.find(({ host }) => host === client)?.lag ?? 0));
-  const { acknowledgedPerSecond: acknowledged, offeredPerSecond: offered } = producer;
-  return acknowledged < SHORTFALL * offered
-    ? strings.shortfall(figureText(acknowledged), figureText(offered))
-    : strings.backlog(client);
+  if (producer === undefined) {
+    const { lag = 0, lagTrend } = consumers.find(({ host }) => host === client) ?? {};
+    return (lagTrend === 'rising' ? strings.fallingBehind : strings.behind)(client, figureText(lag));
+  }
+  const { acknowledgedPerSecond: acknowledged, offeredPerSecond: offered, setup } = producer;
+  if (acknowledged >= SHORTFALL * offered) return strings.backlog(client);
+  const shortfall = setup.acks === 0 ? strings.shortfallWithoutAcks : strings.shortfall;
+  return shortfall(figureText(acknowledged), figureText(offered), producers.length > 1 ? client : null);
 }

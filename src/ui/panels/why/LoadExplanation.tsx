@@ -1,4 +1,4 @@
-import { busiestGauge } from '../../../projection/load/finding.ts';
+import { arithmeticOf, busiestGauge } from '../../../projection/load/finding.ts';
 import { BROKER_RESOURCES } from '../../../projection/load-view.ts';
 import { span } from '../../../projection/narration/sentence.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
@@ -32,7 +32,9 @@ export function LoadExplanation() {
       : figures.brokers
           .filter(({ host }) => bottleneck?.hosts.includes(host) ?? true)
           .toSorted((a, b) => b.gauges[resource].use - a.gauges[resource].use);
-  const limit = bottleneck?.limit ?? resource;
+  const lacksBuffer = bottleneck !== null && arithmeticOf(figures, bottleneck, hardware).kind === 'buffer';
+  const limit = lacksBuffer ? 'buffer' : (bottleneck?.limit ?? resource);
+  const isBlocked = figures.producers.some(({ isHeldBack, bufferWaitShare }) => isHeldBack && bufferWaitShare > 0);
   return (
     <div className="load-details">
       {sentences.map((sentence, i) =>
@@ -46,10 +48,14 @@ export function LoadExplanation() {
       {broker === undefined || resource === undefined ? null : (
         <>
           <GaugeTable broker={broker} resource={resource} isFull={bottleneck !== null} />
-          <p>{strings.details.full}</p>
+          <p>
+            {(bottleneck?.hosts.length ?? 0) > 1 ? `${strings.details.mean} ` : ''}
+            {strings.details.full}
+          </p>
         </>
       )}
       {limit === undefined ? null : <p>{strings.details.metrics[limit]}</p>}
+      {isBlocked ? <p>{strings.details.blocked}</p> : null}
     </div>
   );
 }

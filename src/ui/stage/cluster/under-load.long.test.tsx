@@ -1,7 +1,7 @@
 // @vitest-environment dom
 import { expect, test } from 'vitest';
 import type { ClusterMode } from '../../../engine/world/scenario.ts';
-import { smallConsumer } from '../../../scenario/format/small-machines.ts';
+import { smallConsumer, smallProducer } from '../../../scenario/format/small-machines.ts';
 import { dragSlider } from '../../../testing/learners/load-actions.ts';
 import { Narrator } from '../../narrator/Narrator.tsx';
 import { WhyPanel } from '../../panels/why/WhyPanel.tsx';
@@ -59,7 +59,7 @@ test.each(['kraft', 'zookeeper'] as const)(
     const [count = 0, ms = 0, percent = 0] = numbersIn(await page.says('The bottleneck is'));
     expect(page.text(HEADLINE)).toContain('broker 1’s request threads');
     expect(Math.abs((count * ms) / 10 - percent)).toBeLessThan(4);
-    expect(page.text(DETAIL)).toContain('each record costs one Produce and 3 Fetch requests');
+    expect(page.text(DETAIL)).toContain('each record costs one Produce and about 3 Fetch requests');
     expect(page.outlined()).toEqual(['b1 requestThreads']);
 
     await page.follow('Use batch.size=16384');
@@ -103,6 +103,31 @@ test('a replaying group reads from the disk, and its quota shows without red', a
   expect([page.outlined(), page.all('.named-fault')]).toEqual([[], []]);
   await page.follow('Remove audit’s quota');
   expect(page.lastCommand()).toEqual({ type: 'alterClientQuotas', clientId: 'audit', consumerByteRate: null });
+});
+
+test('a buffer that is too small for its partitions is named, and the advice to add partitions raises it', async () => {
+  const page = await openUnderLoad();
+  const configs = { 'batch.size': '16384', 'buffer.memory': '65536', 'compression.type': 'lz4' };
+  await page.send({ type: 'alterProducer', client: 'producer-1', configs, workload: { recordsPerSecond: 150 } });
+  await page.says('The bottleneck is');
+  await page.follow('Use 3 partitions');
+  await page.play(6000);
+  expect(page.store.getState().view.load?.senders[0]?.configs.bufferBytes).toBe(9 * 16_384);
+  await page.send({ type: 'alterProducer', client: 'producer-1', configs });
+  await page.says('The bottleneck is producer-1’s buffer: it has room for only 4 batches, for 3 partitions.');
+  await page.follow('Raise buffer.memory');
+  await page.says('No bottleneck');
+});
+
+test('with acks=0, records are called sent, and with two producers the narrator says whose they are', async () => {
+  const page = await openUnderLoad();
+  const configs = { acks: '0', 'enable.idempotence': 'false' };
+  await page.send(
+    { type: 'alterProducer', client: 'producer-1', configs, workload: { recordsPerSecond: 200 } },
+    { type: 'addProducer', name: 'producer-2', config: smallProducer(3, configs) },
+  );
+  await page.until(DETAIL, /Only [\d.]+ of producer-1’s 200 records per second are sent/, 1000);
+  expect(page.text('.load-charts')).not.toMatch(/acknowledg/i);
 });
 
 test('a failover is narrated before the bottleneck, and the dead broker’s session replaces its gauges', async () => {

@@ -1,13 +1,14 @@
 import { sum } from 'd3-array';
 import { MEASURED_SECONDS } from '../../../projection/load-view.ts';
-import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { usePlayground } from '../../context/playground-context.tsx';
 import { latencyText, millisecondsText } from './chart-figures.ts';
+import { useChartStrings } from './use-chart-strings.ts';
 
 const PARTS = ['batchMs', 'networkMs', 'queueMs', 'appendMs', 'followersMs'] as const;
 
 /** Shows where the time of the median acknowledgment went, as bars that follow each other. */
 export function AcknowledgmentChart({ isShort }: { readonly isShort: boolean }) {
-  const charts = usePanelStrings().loadCharts;
+  const charts = useChartStrings();
   const times = usePlayground(({ view }) => view.load?.acknowledgment ?? null);
   const isMeasured = usePlayground(({ view }) => (view.load?.points.length ?? 0) > 0);
   if (times === null)

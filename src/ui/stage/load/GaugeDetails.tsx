@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { FULL } from '../../../projection/load/bottleneck.ts';
 import { byteRateText, figureText, percentText } from '../../../projection/load/figure-text.ts';
 import type { GaugeId } from '../../../projection/load/finding.ts';
 import { BROKER_RESOURCES, type BrokerLoadView, type BrokerResource } from '../../../projection/load-view.ts';
@@ -22,6 +23,7 @@ export function GaugeDetails({ gauge: { host, resource: first }, listsAll, onAct
   const resource = chosen ?? first;
   const broker = usePlayground(({ view }) => view.load?.brokers.find((one) => one.host === host));
   const isFull = usePlayground((state) => isBottleneck(state, host, resource, broker?.gauges[resource].use ?? 0));
+  const isSteady = usePlayground(({ view }) => view.load?.isSteady === true);
   if (broker === undefined) return <p>{strings.notMeasured}</p>;
   return (
     <>
@@ -39,6 +41,7 @@ export function GaugeDetails({ gauge: { host, resource: first }, listsAll, onAct
         </button>
       ))}
       <GaugeTable broker={broker} resource={resource} isFull={isFull} />
+      {isSteady && !isFull && broker.gauges[resource].use >= FULL ? <p>{strings.details.notLimiting}</p> : null}
       <p>{strings.details.metrics[resource]}</p>
       {isFull ? <Remedies onAct={onAct} /> : null}
     </>

@@ -11,6 +11,7 @@ import { clockText } from '../../layout/timeline-layout.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import { AcknowledgmentChart } from './AcknowledgmentChart.tsx';
 import { latencyText } from './chart-figures.ts';
+import { useChartStrings } from './use-chart-strings.ts';
 import '../../theme/load-charts.css';
 
 type Form = 'wide' | 'narrow' | 'phone' | 'embed';
@@ -26,7 +27,7 @@ const LATENCY = { color: 'var(--ink-2)', width: 2 };
 
 /** Charts the throughput and latency of a run under load, and where the median acknowledgment's time went. It fills its parent. */
 export function LoadCharts({ form }: { readonly form: Form }) {
-  const charts = usePanelStrings().loadCharts;
+  const charts = useChartStrings();
   const latest = usePlayground(({ view }) => view.load?.points.at(-1));
   const outlined = {
     throughput: useSubject({ kind: 'chart', name: 'throughput' }),
@@ -70,7 +71,7 @@ export function LoadCharts({ form }: { readonly form: Form }) {
 }
 
 function ThroughputChart({ form }: { readonly form: Form }) {
-  const charts = usePanelStrings().loadCharts;
+  const charts = useChartStrings();
   const { points, point, readTime, chartProps } = useLoadChart();
   const lines = useMemo(
     (): readonly NamedLine[] => [
@@ -105,7 +106,7 @@ function ThroughputChart({ form }: { readonly form: Form }) {
 }
 
 function Rates({ point }: { readonly point: LoadPoint | undefined }) {
-  const charts = usePanelStrings().loadCharts;
+  const charts = useChartStrings();
   if (point === undefined) return <span>{charts.measuring}</span>;
   return (
     <>
@@ -120,7 +121,7 @@ function Rates({ point }: { readonly point: LoadPoint | undefined }) {
 }
 
 function LatencyChart({ form }: { readonly form: Form }) {
-  const charts = usePanelStrings().loadCharts;
+  const charts = useChartStrings();
   const { points, point, readTime, chartProps } = useLoadChart();
   const lines = useMemo(
     (): readonly NamedLine[] => [

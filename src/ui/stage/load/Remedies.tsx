@@ -1,4 +1,5 @@
 import type { Playground } from '../../../app/playground.ts';
+import { byteRateText } from '../../../projection/load/figure-text.ts';
 import { remediesOf, type Remedy } from '../../../projection/load/remedies.ts';
 import type { View } from '../../../projection/view.ts';
 import { useGuard } from '../../components/use-guard.ts';
@@ -52,6 +53,7 @@ function apply(playground: Playground, view: View, remedy: Remedy, client: strin
 
 function textOf(remedy: Remedy, strings: PanelDictionary['load']['remedies']): string {
   if ('count' in remedy) return strings[remedy.kind](remedy.count);
-  if ('clientId' in remedy) return strings[remedy.kind](remedy.clientId);
+  if (remedy.kind === 'quota') return strings.quota(remedy.clientId, byteRateText(remedy.bytesPerSecond));
+  if (remedy.kind === 'removeQuota') return strings.removeQuota(remedy.clientId);
   return 'brokerId' in remedy ? strings.restart(remedy.brokerId) : strings[remedy.kind];
 }
