@@ -49,6 +49,8 @@ const reportOf = memoize((figures: LoadFigures, hardware: Hardware, strings: Pan
   const { claim, limit, figures: sum, cause, effect } = loadTextOf(figures, hardware, strings);
   const { bottleneck } = figures;
   const gauges = bottleneck?.hosts.map((host): ReportSubject => ({ kind: 'gauge', name: bottleneck.limit, host }));
+  const throttled: readonly ReportSubject[] =
+    bottleneck?.limit === 'quota' ? [{ kind: 'machine', host: bottleneck.client }] : [];
   const detail = `${cause} ${effect}`.trim();
   return {
     ...stateReport(`${claim}: ${sum}`),
@@ -59,6 +61,6 @@ const reportOf = memoize((figures: LoadFigures, hardware: Hardware, strings: Pan
     ...(limit === null ? {} : { emphasis: limit }),
     priority: 'condition',
     question: QUESTION,
-    about: [...OF_LOAD, ...(gauges ?? [{ kind: 'gauge' } as const])],
+    about: [...OF_LOAD, ...throttled, ...(gauges ?? [{ kind: 'gauge' } as const])],
   } as const;
 });
