@@ -12,7 +12,7 @@ export const CHARTED_SECONDS = 60;
 export interface LoadView extends LoadFigures {
   /** One for each of the last `CHARTED_SECONDS`, oldest first. */
   readonly points: readonly LoadPoint[];
-  /** The actions within `CHARTED_SECONDS` of the displayed time, oldest first. */
+  /** The actions up to the displayed time, oldest first. The charts and the timeline mark them. */
   readonly changes: readonly ActionView[];
   /** The latest figures that agreed with the bottleneck. This is null until there are some since the latest change. */
   readonly steadyFigures: LoadFigures | null;

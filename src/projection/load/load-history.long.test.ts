@@ -70,6 +70,17 @@ test('only acks=all waits for followers, and the append takes a request’s time
 test('while new configs replace the producer, its load still counts as offered and nothing is called steady', () => {
   const run = loadedRun(60, { 'batch.size': '0' });
   run.give({ type: 'alterProducer', client: 'producer-1', configs: { 'batch.size': '16384' } });
-  run.runTo(30 * SECOND_US);
+  run.runTo(27 * SECOND_US);
   expect(loadOf(run)).toMatchObject({ steadyFigures: null, producers: [{ offeredPerSecond: 60 }] });
+});
+
+test('a producer that cannot finish closing is stalled, and its change stays marked after a minute', () => {
+  const run = loadedRun(10);
+  run.give({ type: 'cutLink', from: 'producer-1', to: 'b1' });
+  run.runTo(22 * SECOND_US);
+  run.give({ type: 'alterProducer', client: 'producer-1', configs: { 'compression.type': 'lz4' } });
+  run.runTo(34 * SECOND_US);
+  expect(loadOf(run).bottleneck?.limit).toBe('stalled');
+  run.runTo(90 * SECOND_US);
+  expect(loadOf(run).changes).toHaveLength(2);
 });

@@ -49,6 +49,9 @@ const SECOND_US = 1_000_000;
 /** A served cluster has no end, so only about this many seconds are kept. */
 const MAX_SECONDS = 3600;
 
+/** A producer that takes longer to close is held back by something, which is then named. */
+const MAX_CLOSING_US = 8_000_000;
+
 const endOf = ({ sample }: Second): InstantUs => sample.atUs;
 
 /** Starts to measure a world, or returns null if its machines have no limits. */
@@ -134,7 +137,8 @@ export class LoadHistory {
       latencyMs: median === null ? null : latencyMsOf(median),
     };
     // An interval with an action or a closing producer in it mixes two states, and may show a bottleneck that neither has.
-    const isMixed = changesSince(world, endOf(first)).length > 0 || load.producers.some(({ isReplaced }) => isReplaced);
+    const isClosing = load.producers.some(({ isReplaced }) => isReplaced);
+    const isMixed = changesSince(world, isClosing ? world.nowUs - MAX_CLOSING_US : endOf(first)).length > 0;
     const steady = isMixed
       ? { ...previous.steady, dissent: [], isStale: true }
       : steadied(previous.steady, findBottleneck(load), load);
@@ -170,7 +174,7 @@ export class LoadHistory {
           : figuresUntil(Math.max(1, end - dissent.length));
       this.shown = { second, view: { ...figures, points, steadyFigures } };
     }
-    const changes = changesSince(world, endOf(second) - CHARTED_SECONDS * SECOND_US);
+    const changes = changesSince(world, 0);
     const hasChanged = (changes.at(-1)?.atUs ?? -1) >= endOf(second);
     const view = { ...this.shown.view, changes, senders: sendersOf(world) };
     return hasChanged ? { ...view, isSteady: false, steadyFigures: null } : view;

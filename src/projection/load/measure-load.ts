@@ -131,12 +131,14 @@ function increases<Sample extends MachineSample<never>>(
 
 function producerLoad({ first, last, perUs }: Increase<ProducerSample>, sinceUs: InstantUs): ProducerLoad {
   const isReplaced = last.replacedUs > sinceUs;
+  const configuredPerSecond = isReplaced ? Math.min(first.recordsPerSecond, last.recordsPerSecond) : 0;
+  const offeredPerSecond = Math.max(perUs.offered * US_PER_SECOND, configuredPerSecond);
   const isBlocked = perUs.bufferWaitUs > 1 - KEEPING_UP;
   const isThrottled = perUs.throttledUs >= THROTTLED;
   const isFailing = perUs.failed > (1 - KEEPING_UP) * perUs.offered;
   // Records that only linger can make the counts differ too, so a shortfall needs a second sign.
   const isFallingBehind =
-    perUs.acknowledged < KEEPING_UP * perUs.offered &&
+    perUs.acknowledged * US_PER_SECOND < KEEPING_UP * offeredPerSecond &&
     (last.hasBacklog || last.overdueUs > OVERDUE_US || perUs.compressionUs > KEEPING_UP || isThrottled);
   return {
     host: last.host,
@@ -146,10 +148,7 @@ function producerLoad({ first, last, perUs }: Increase<ProducerSample>, sinceUs:
     setup: last.setup,
     awaitedReplicas: last.awaitedReplicas,
     isReplaced,
-    offeredPerSecond: Math.max(
-      perUs.offered * US_PER_SECOND,
-      isReplaced ? Math.min(first.recordsPerSecond, last.recordsPerSecond) : 0,
-    ),
+    offeredPerSecond,
     acknowledgedPerSecond: perUs.acknowledged * US_PER_SECOND,
     failedPerSecond: perUs.failed * US_PER_SECOND,
     bufferWaitShare: Math.min(1, perUs.bufferWaitUs),

@@ -1,6 +1,6 @@
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import { isAction } from '../../projection/issued-commands.ts';
-import { CHARTED_SECONDS, MEASURED_SECONDS, type LoadView } from '../../projection/load-view.ts';
+import { MEASURED_SECONDS, type LoadView } from '../../projection/load-view.ts';
 import type { Oracle } from './oracle.ts';
 import { check } from './properties.ts';
 
@@ -109,7 +109,7 @@ function checkChanges({ atUs, changes, points, bottleneck, isSteady }: LoadView,
       .map(({ id }) => id);
   const marked = changes.flatMap(({ commandIds }) => commandIds);
   check(
-    actionsIn(CHARTED_SECONDS).every((id) => marked.includes(id)),
+    actionsIn(Infinity).every((id) => marked.includes(id)),
     'every change is marked',
     marked.join(),
   );

@@ -36,6 +36,10 @@ export function loadReport(
     nowUs < (ofCluster.endUs ?? ofCluster.atUs) + OUTCOME_US &&
     nowUs < (commands.action?.atUs ?? -Infinity) + STORY_US;
   if (tellsStory && (isFresh || figures.bottleneck?.limit === 'stalled')) return ofCluster;
+  // Without any load, a fault matters more than the lack of a bottleneck.
+  const isIdle =
+    figures.bottleneck === null && figures.producers.every(({ offeredPerSecond }) => offeredPerSecond === 0);
+  if (isIdle && (tellsStory || ofCluster.priority === 'condition')) return ofCluster;
   const own = reportOf(figures, run.hardware, strings);
   if (!isAbout(own, uiState.subjects)) return ofCluster;
   // Until a lesson's prediction is made, an explanation could give the answer away.
