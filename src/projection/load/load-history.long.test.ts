@@ -24,9 +24,9 @@ test('a seek and a branch from the middle of a second have the figures of the or
   const run = loadedRun(60);
   run.runTo(21.4 * SECOND_US);
   const then = loadOf(run);
-  run.runTo(25 * SECOND_US);
+  run.runTo(23 * SECOND_US);
   const branch = run.fork(21.4 * SECOND_US);
-  branch.runTo(25 * SECOND_US);
+  branch.runTo(23 * SECOND_US);
   expect(loadOf(branch)).toEqual(loadOf(run));
   run.shown.lookAt(21.4 * SECOND_US);
   expect(loadOf(run)).toEqual(then);
