@@ -6,6 +6,7 @@ import { beforeLeaderEpochs } from '../../scenario/built-in/before-leader-epochs
 import { ordersTopic } from '../../scenario/format/building-blocks.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { fixtureView } from '../../testing/fixtures/fixture-view.ts';
+import { bootedRun } from '../../testing/learners/clusters.ts';
 import { createWhyRun } from '../../testing/why-run.ts';
 import { applyDelta } from '../apply-delta.ts';
 import { diffViews } from '../diff-view.ts';
@@ -206,4 +207,18 @@ describe('cluster health', () => {
       wanted: 10,
     });
   });
+});
+
+test.each(['kraft', 'zookeeper'] as const)('with %s, no moment of a topic’s creation is an outage', (mode) => {
+  const run = bootedRun('default', mode).fork();
+  run.give({ type: 'createTopic', topic: 'payments', partitionCount: 3, replicationFactor: 3 });
+  const kinds = new Set<string>();
+  for (let step = 0; step < 100; step++) {
+    run.runTo(run.nowUs + 50_000);
+    kinds.add(clusterHealthOf(run.view(), null).kind);
+  }
+  expect([
+    run.view().partitions.filter(({ topic, leader }) => topic === 'payments' && leader !== null).length,
+    [...kinds],
+  ]).toEqual([3, ['whole']]);
 });

@@ -1,5 +1,5 @@
 import { type PartitionView, type View, hasQuorum } from '../view.ts';
-import { diagnose, replicationFactorOf, type Diagnosis } from './diagnose.ts';
+import { diagnose, isNewPartition, replicationFactorOf, type Diagnosis } from './diagnose.ts';
 import { conditionOf } from './condition.ts';
 import { knownIsrOf } from './known-isr.ts';
 import { memoize } from '../memoize.ts';
@@ -48,7 +48,12 @@ const healthOf = memoize((view: View, focus: string | null): HealthStatus => {
       const diagnosis = diagnose(committed, view);
       // The leader already waits for a follower that it has asked to add.
       return { partition, diagnosis: diagnosis.kind === 'stalled' ? diagnosis : diagnose(partition, view) };
-    });
+    })
+    // A new partition whose leader is about to learn of it is being created, which is no outage.
+    .filter(
+      ({ partition, diagnosis }) =>
+        !(diagnosis.kind === 'unavailable' && diagnosis.awaits === 'notification' && isNewPartition(view, partition)),
+    );
   if (rows.length === 0) return { kind: 'empty' };
   const ofKind = (kind: Diagnosis['kind']): typeof rows => rows.filter(({ diagnosis }) => diagnosis.kind === kind);
   const keysOf = (some: typeof rows): readonly string[] => some.map(({ partition }) => partition.key);

@@ -1,4 +1,5 @@
 import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
+import { highWatermarkOf } from '../committed.ts';
 import { isServing } from '../leading-replica.ts';
 import { brokerById, isCut, replicaOn } from '../lookup.ts';
 import { memoize } from '../memoize.ts';
@@ -85,6 +86,11 @@ export function diagnose(partition: PartitionView, view: View): Diagnosis {
     stalledFollowers,
     isrBlockedBy: hasQuorum(view.quorum) ? (reachesController(view, leader) ? null : 'controllerLink') : 'quorum',
   };
+}
+
+/** Returns whether nothing has happened to a partition since it was created. */
+export function isNewPartition(view: View, { key, leader, leaderEpoch, partitionEpoch }: PartitionView): boolean {
+  return leader === null || (leaderEpoch === 0 && partitionEpoch === 0 && highWatermarkOf(view, key) === 0);
 }
 
 /** Returns the number of replicas without those that a reassignment is adding. */

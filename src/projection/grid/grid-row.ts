@@ -1,6 +1,6 @@
 import type { BrokerId } from '../../engine/kernel/units.ts';
 import { committedOffsetOf, highWatermarkOf } from '../committed.ts';
-import { deletionOf, diagnosisOf, replicationFactorOf, type Diagnosis } from '../diagnosis/diagnose.ts';
+import { isNewPartition, deletionOf, diagnosisOf, replicationFactorOf, type Diagnosis } from '../diagnosis/diagnose.ts';
 import { reachesController } from '../diagnosis/reachability.ts';
 import { isDown, isServing } from '../leading-replica.ts';
 import { brokerById, replicaOn } from '../lookup.ts';
@@ -64,7 +64,7 @@ function stateOf(
   const isInIsr = isr.includes(brokerId);
   if (absenceOf(broker) !== null) return leader === brokerId ? 'downLeader' : 'down';
   if (role === 'failed') return 'failed';
-  if (role === 'none' && isNew(view, partition)) return 'creating';
+  if (role === 'none' && isNewPartition(view, partition)) return 'creating';
   if (leader === brokerId) return role === 'leader' ? 'leader' : 'elected';
   // In a planned change, the previous leader stays in the ISR and learns of it together with the new one.
   if (role === 'leader' && !(isInIsr && reachesController(view, broker))) return 'stale';
@@ -72,10 +72,6 @@ function stateOf(
   if (!isInIsr) return adding.includes(brokerId) ? 'adding' : elr.includes(brokerId) ? 'eligible' : 'behind';
   const isSettled = adding.length + removing.length === 0 && (leader ?? -1) >= 0;
   return isSettled && replicas[0] === brokerId ? 'preferred' : 'inSync';
-}
-
-function isNew(view: View, { key, leader, leaderEpoch, partitionEpoch }: PartitionView): boolean {
-  return leader === null || (leaderEpoch === 0 && partitionEpoch === 0 && highWatermarkOf(view, key) === 0);
 }
 
 /** A broker keeps its replica until it learns that a reassignment has removed it. */
@@ -98,7 +94,7 @@ function statusOf(view: View, partition: PartitionView, isr: readonly BrokerId[]
   if (diagnosis.kind === 'unavailable') {
     const { cause, awaits } = diagnosis;
     if (cause === 'creating') return { kind: 'creating' };
-    if (awaits === 'notification') return { kind: isNew(view, partition) ? 'creating' : 'changingLeader' };
+    if (awaits === 'notification') return { kind: isNewPartition(view, partition) ? 'creating' : 'changingLeader' };
     const absence = absenceOf(brokerById(view, partition.leader)) ?? 'down';
     return { kind: 'unavailable', cause: cause === 'leaderDown' ? absence : cause };
   }
