@@ -90,7 +90,7 @@ async function workerBytes(browser: Browser): Promise<number> {
   return [...(await workerHeaps(browser)).values()].reduce((sum, bytes) => sum + bytes, 0);
 }
 
-/** Plays and pauses again, because only a paused timeline tells the exact time. */
+/** Plays and pauses again, because only a paused timeline shows the exact time. */
 async function playFor(page: Page, lengthMs: number) {
   await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
   const played = await page.locator('.transport .play').evaluate(async (button: HTMLElement, ms) => {

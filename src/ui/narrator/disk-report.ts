@@ -70,7 +70,7 @@ function changeReports(context: Context): readonly DiskReport[] {
   const { lookup, removal, roll, write } = disk.changes;
   const { action } = view.commands;
   const isAwaited = action?.commands[0]?.type === 'alterConfig' && view.nowUs < action.atUs + RECENT_US;
-  // With a small page cache, write-back never stops and a replay waits in every Fetch, so neither is news.
+  // With a small page cache, write-back never stops and a replay waits in every Fetch, so neither is an event.
   const isWrittenBack = write?.by === 'writeBack' && disk.pageCache === undefined;
   const isOneOfMany = disk.pageCache?.isFull === true && !view.admins.some(({ host }) => host === lookup?.client);
   const events = [...startReports(context), ...(removal === undefined ? [] : removalReports(context, removal))];

@@ -141,7 +141,7 @@ function GaugeRow({
 interface GaugeProps {
   readonly frame: GridFrame;
   readonly column: GridColumn;
-  /** Null stands for the broker's bottleneck, or else its busiest gauge. */
+  /** With null, it shows the broker's bottleneck, or else its busiest gauge. */
   readonly resource: BrokerResource | null;
   readonly row: number;
   readonly place: string;

@@ -51,7 +51,7 @@ export function LinkRates({ scene, links }: LinkRatesProps) {
   const followers = carried.flatMap(({ role, host, server, kind, bytesPerSecond }) => {
     const [from, to] = [host, server].map((one) => columns.find((column) => column.host === one));
     if (role !== 'follower' || from === undefined || to === undefined) return [];
-    // The label is on the stretch next to the follower, which no nearer follower's link shares.
+    // The label is beside the follower's column, where the links of nearer followers do not run.
     const x = middleOf(from) + (Math.sign(to.x - from.x) * (from.width + frame.columnGap)) / 2;
     return [{ id: host, tone: kind === 'move' ? 'move' : 'fetch', x, y: lanes.under, bytesPerSecond }];
   });
