@@ -44,6 +44,14 @@ test.each([
   expect(valueOf(overloaded, source)).toEqual(value);
 });
 
+test('the opening has the same values when it is first read later', () => {
+  const sources = ['positionLag("billing")', 'lag("billing")', 'throughput(3)', 'lost()'];
+  const run = open(smallMachines({ assignment: [[1, 2, 3]], producer: smallProducer(40) }));
+  const then = Object.values(run.read(sources));
+  run.runTo(OPENED_US + 5 * SECOND_US);
+  expect(sources.map((source) => valueOf(run, `opening(${source})`))).toEqual(then);
+});
+
 test('a producer whose records have shrunk does not send the same records', () => {
   const run = overloaded.fork();
   run.give({ type: 'alterProducer', client: 'producer-1', workload: { valueBytes: 10 } });

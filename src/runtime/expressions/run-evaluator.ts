@@ -1,7 +1,7 @@
 import type { InstantUs } from '../../engine/kernel/units.ts';
 import type { TraceRecord } from '../../engine/machine/contract.ts';
 import type { View } from '../../projection/view.ts';
-import { BranchView } from '../history/branch-view.ts';
+import type { BranchView } from '../history/branch-view.ts';
 import { evaluate } from './evaluate.ts';
 import type { EvaluationContext } from './evaluation-context.ts';
 import { expressionOf } from './expression.ts';
@@ -54,8 +54,8 @@ export class RunEvaluator {
   }
 
   private openingEvidence(): EvaluationContext {
-    const { line, recorded } = this.shown;
-    const then = new BranchView(line.fork(this.openedUs), recorded);
+    const { recorded } = this.shown;
+    const then = this.shown.fixedAt(this.openedUs);
     const evidence: EvaluationContext = {
       view: then.project(),
       world: then.world(),

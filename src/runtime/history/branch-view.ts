@@ -28,8 +28,16 @@ export class BranchView {
     this.recorded.clearPastCache();
   }
 
+  /** Returns a view of one time, which later seeks and steps of this branch do not change. */
+  fixedAt(atUs: InstantUs): BranchView {
+    const fixed = new BranchView(this.line.fork(atUs), this.recorded);
+    fixed.seekUs = fixed.line.world.nowUs;
+    return fixed;
+  }
+
   world(): World {
-    return this.seekUs === null ? this.line.world : this.line.worldAt(this.seekUs);
+    const { line, seekUs } = this;
+    return seekUs === null || seekUs === line.world.nowUs ? line.world : line.worldAt(seekUs);
   }
 
   written(): Recorded {
