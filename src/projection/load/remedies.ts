@@ -1,6 +1,7 @@
 import type { BrokerId, HostName } from '../../engine/kernel/units.ts';
 import type { Command } from '../../engine/world/command.ts';
 import { isServing } from '../leading-replica.ts';
+import { roundRobinReplicas } from '../topics/round-robin.ts';
 import type { PartitionView, View } from '../view.ts';
 import { bufferBytesFor, bufferConfigFor } from './buffer-size.ts';
 import { replayingReaders } from './finding.ts';
@@ -113,9 +114,7 @@ function evenOut({ brokers, metadata }: View, partitions: readonly PartitionView
   );
   if (first === undefined || !isSettled) return [];
   const { topic, replicas: firstReplicas } = first;
-  const start = ids.findIndex((id) => id === firstReplicas[0]);
-  const replicasOf = (partition: number): readonly BrokerId[] =>
-    firstReplicas.map((_, i) => ids[(start + partition + i) % ids.length] ?? 0);
+  const replicasOf = (partition: number): readonly BrokerId[] => roundRobinReplicas(firstReplicas, ids, partition);
   const count = Math.ceil(partitions.length / ids.length) * ids.length;
   if (count > MAX_PARTITIONS) return [];
   if (count > partitions.length) {

@@ -5,6 +5,7 @@ import type { ConsumerSpec } from '../../engine/world/command-fields.ts';
 import { SLOW_MS, type Member, type Reader } from '../../projection/lanes/readers.ts';
 import type { ConsumerView } from '../../projection/machines-view.ts';
 import { aliveBrokers } from '../../projection/topics/alive-brokers.ts';
+import { roundRobinReplicas } from '../../projection/topics/round-robin.ts';
 import type { View } from '../../projection/view.ts';
 import { groupMemberOf, shareConsumerSpec } from '../../scenario/format/building-blocks.ts';
 import { smallConsumer } from '../../scenario/format/small-machines.ts';
@@ -48,13 +49,8 @@ export function growTopic(
   const isPlacedHere =
     view.run.hardware !== undefined && view.zones.length === 0 && first.length > 0 && first.length <= brokerIds.length;
   if (!isPlacedHere || totalCount <= count || totalCount > MAX_PLACED_PARTITIONS) return command;
-  const start =
-    Math.max(
-      0,
-      brokerIds.findIndex((id) => id === first[0]),
-    ) + count;
-  const newReplicas = Array.from({ length: totalCount - count }, (_, partition) =>
-    first.map((_id, i) => brokerIds[(start + partition + i) % brokerIds.length] ?? 0),
+  const newReplicas = Array.from({ length: totalCount - count }, (_, i) =>
+    roundRobinReplicas(first, brokerIds, count + i),
   );
   return { ...command, newReplicas };
 }
