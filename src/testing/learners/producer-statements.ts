@@ -1,6 +1,8 @@
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
 import { arrayToList } from '../../engine/kernel/persistent-array.ts';
 import { mapGet, mapValues } from '../../engine/kernel/persistent-map.ts';
+import { BATCH_OVERHEAD_BYTES } from '../../engine/protocol/record-batch.ts';
+import { recordSizeUpperBound } from '../../engine/protocol/record-size.ts';
 import type { TraceEvent } from '../../projection/view.ts';
 import type { Oracle } from './oracle.ts';
 import type { Statement } from './statements.ts';
@@ -88,10 +90,13 @@ export const PRODUCER_STATEMENTS: readonly Statement<ShownProducer>[] = [
   ],
   [
     /buffer\.memory is full, so send\(\) blocks/g,
-    ({ state }) =>
-      state !== null &&
-      state.blocked.length > 0 &&
-      state.usedBytes + state.settings.batchSizeBytes > state.settings.bufferBytes,
+    ({ state }) => {
+      const record = state?.blocked[0]?.record.record;
+      if (state === null || record === undefined) return false;
+      // A record that is larger than batch.size gets a buffer of its own size.
+      const wantedBytes = Math.max(state.settings.batchSizeBytes, BATCH_OVERHEAD_BYTES + recordSizeUpperBound(record));
+      return state.usedBytes + wantedBytes > state.settings.bufferBytes;
+    },
   ],
   [
     /because broker (\d+) has not answered (?:a request|(\d+) requests)/g,

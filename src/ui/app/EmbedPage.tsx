@@ -1,7 +1,9 @@
 import { useEffect, useRef } from 'react';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
+import { showsLoad } from '../../app/store/under-load.ts';
 import { Icon } from '../components/Icon.tsx';
 import { pageAddress } from '../interactions/page-address.ts';
+import { SlowNote } from '../timeline/PaceMenu.tsx';
 import { Clock } from '../timeline/Timeline.tsx';
 import { Narrator } from '../narrator/Narrator.tsx';
 import { Stage } from '../stage/frame/Stage.tsx';
@@ -26,6 +28,8 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
   const failure = usePlayground((state) => state.failure);
   const linkError = usePlayground((state) => state.linkError);
   const view = usePlayground((state) => state.uiState.view);
+  // Only a run under load is meant to play in real time.
+  const isUnderLoad = usePlayground(showsLoad);
   const hasMenu = usePlayground((state) => state.uiState.menu !== null);
   return (
     <>
@@ -35,6 +39,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
           <CaptionOrNarrator />
         </header>
         <main className="main">{view === 'flow' ? <ExpandedFlow hasHeading={false} /> : <Stage isEmbedded />}</main>
+        {isUnderLoad ? <SlowNote /> : null}
         {controls === 'minimal' ? (
           <footer className="embed-foot">
             <PlayButton />

@@ -5,7 +5,8 @@ import { StringsContext, usePlayground, useStrings } from '../context/playground
 import { Flow } from '../flow/Flow.tsx';
 import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts';
 import { Narrator } from '../narrator/Narrator.tsx';
-import { useClusterReports, useReport } from '../narrator/use-report.ts';
+import { useReport, type ReportSource } from '../narrator/use-report.ts';
+import { WithLevelReports } from '../narrator/WithLevelReports.tsx';
 import { captionOf } from '../picture/stage-image.ts';
 import { Stage } from '../stage/frame/Stage.tsx';
 import { StageDefs } from '../stage/shared/StageDefs.tsx';
@@ -24,7 +25,7 @@ export function GifScene({ view, captions }: { readonly view: MainView; readonly
     <StringsContext value={strings}>
       <StageDefs />
       <div className="gif-narrator" hidden>
-        {hasHeadline ? <Headline /> : <Narrator />}
+        {hasHeadline ? <WithLevelReports>{(source) => <Headline source={source} />}</WithLevelReports> : <Narrator />}
       </div>
       <div className="gif-captions">
         {captions.map(({ text }, i) => (
@@ -39,8 +40,8 @@ export function GifScene({ view, captions }: { readonly view: MainView; readonly
 }
 
 /** The headline, without the welcome, which asks the user to act. */
-function Headline() {
-  const sentences = useReport(useClusterReports()).headline.split(/(?<=\.) /);
+function Headline({ source }: { readonly source: ReportSource }) {
+  const sentences = useReport(source).headline.split(/(?<=\.) /);
   return <p role="status">{sentences.filter(useHasOnlyTaughtTerms()).join(' ')}</p>;
 }
 

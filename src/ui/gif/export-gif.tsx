@@ -8,6 +8,7 @@ import { playFor } from '../../projection/story/play-plan.ts';
 import { openingTimeOf } from '../../scenario/built-in/opening-time.ts';
 import { showLook } from '../../app/lessons/follow-look.ts';
 import { scriptedLookAt } from '../../lessons/format/stage-look.ts';
+import { WithCloseUpReports, WithLoadReports } from '../narrator/WithLevelReports.tsx';
 import { ClusterStage, PartitionsStage } from '../stage/frame/levels.ts';
 import * as shareParts from '../stage/partitions/lazy-share-parts.ts';
 import { capture } from './capture.ts';
@@ -40,7 +41,8 @@ export interface ExportedGif {
 export async function exportGif(request: GifRequest, { signal, onProgress }: GifControls): Promise<ExportedGif> {
   const { run, view, captions, untilUs, preferences, uiState, chosenSpeed } = request;
   // A share group may first appear within the range, and no frame may lack it.
-  await Promise.all([ClusterStage, PartitionsStage, ...Object.values(shareParts)].map((part) => part.load()));
+  const parts = [ClusterStage, PartitionsStage, WithCloseUpReports, WithLoadReports, ...Object.values(shareParts)];
+  await Promise.all(parts.map((part) => part.load()));
   signal.throwIfAborted();
   // The copy opens just past the range, so that every frame is a seek into its history.
   const copy = openRunCopy({ ...run, momentUs: untilUs + 1 }, preferences);

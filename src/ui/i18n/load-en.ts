@@ -132,6 +132,7 @@ export const loadEn = {
   backlog: (client: string) => `${client} has a backlog of unsent batches.`,
   behind: (client: string, lag: string) => `${client} is ${lag} records behind.`,
   busiest: (limit: string, share: string) => `The busiest part is ${limit}, at ${share}.`,
+  stillMoving: 'Replicas are still moving.',
   raiseLoad: 'Raise the load to find the limit.',
   smallOnPurpose: 'These machines are small on purpose.',
 

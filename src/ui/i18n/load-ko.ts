@@ -120,6 +120,7 @@ export const loadKo: Widened<typeof loadEn> = {
   backlog: (client) => `${client}에 보내지 못한 배치가 쌓여 있습니다.`,
   behind: (client, lag) => `${client}의 랙은 ${lag}입니다.`,
   busiest: (limit, share) => `사용률이 가장 높은 곳은 ${limit}(${share})입니다.`,
+  stillMoving: '복제본이 아직 이동하고 있습니다.',
   raiseLoad: '부하를 올려 한계를 찾아보세요.',
   smallOnPurpose: '일부러 저사양 서버를 씁니다.',
 

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { showsNetwork, showsPartitions, showsPlainLogs } from '../../app/store/selectors.ts';
-import { showsLoad } from '../../app/store/under-load.ts';
 import { isCloseUp } from '../../scenario/links/view-state.ts';
 import { lazyComponent } from '../components/lazy-component.tsx';
 import { usePlayground, useStrings } from '../context/playground-context.tsx';
@@ -8,19 +7,10 @@ import { useHasOnlyTaughtTerms } from '../glossary/use-has-only-taught-terms.ts'
 import { LastButton, NarratorButtons } from './NarratorButtons.tsx';
 import { ReportLines } from './ReportLines.tsx';
 import { progressOf } from './suggestion.ts';
-import { useClusterReports, useReport, type ReportSource } from './use-report.ts';
-import type { WithCloseUpReportsProps } from './WithCloseUpReports.tsx';
-import type { WithLoadReportsProps } from './WithLoadReports.tsx';
+import { useReport, type ReportSource } from './use-report.ts';
+import { WithLevelReports } from './WithLevelReports.tsx';
 
 const WithStageReports = lazyComponent(async () => (await import('./WithStageReports.tsx')).WithStageReports);
-export const WithCloseUpReports = lazyComponent<WithCloseUpReportsProps>(
-  async () => (await import('./WithCloseUpReports.tsx')).WithCloseUpReports,
-  ({ ofCluster, children }) => children(ofCluster),
-);
-export const WithLoadReports = lazyComponent<WithLoadReportsProps>(
-  async () => (await import('./WithLoadReports.tsx')).WithLoadReports,
-  ({ ofCluster, children }) => children(ofCluster),
-);
 
 interface NarratorProps {
   /** Shows only the headline. */
@@ -31,24 +21,15 @@ interface NarratorProps {
 
 /** Reports what matters most now. The plain logs of the first lessons and a container network have their own sources. */
 export function Narrator(props: NarratorProps) {
-  const clusterReports = useClusterReports();
   const hasPlainLogs = usePlayground(showsPlainLogs) && props.isEmbedded !== true;
   const stage = usePlayground(showsNetwork) ? 'network' : hasPlainLogs ? 'logs' : 'cluster';
-  const level = usePlayground(({ uiState }) => uiState.level);
-  const isUnderLoad = usePlayground(showsLoad);
-  if (stage === 'cluster' && isUnderLoad)
+  const levelStage = usePlayground(({ uiState }) => isCloseUp(uiState.level)) ? 'closeUp' : 'cluster';
+  if (stage === 'cluster')
     return (
-      <WithLoadReports ofCluster={clusterReports}>
-        {(source, offer) => <Narration {...props} stage={stage} source={source} offer={offer} />}
-      </WithLoadReports>
+      <WithLevelReports>
+        {(source, offer) => <Narration {...props} stage={levelStage} source={source} offer={offer} />}
+      </WithLevelReports>
     );
-  if (stage === 'cluster' && isCloseUp(level))
-    return (
-      <WithCloseUpReports level={level} ofCluster={clusterReports}>
-        {(source, offer) => <Narration {...props} stage="closeUp" source={source} offer={offer} />}
-      </WithCloseUpReports>
-    );
-  if (stage === 'cluster') return <Narration {...props} stage={stage} source={clusterReports} />;
   return (
     <WithStageReports stage={stage}>
       {(source) => <Narration {...props} stage={stage} source={source} />}

@@ -27,8 +27,7 @@ export function loadTextOf(figures: LoadFigures, hardware: Hardware, strings: St
   if (bottleneck === null) return keepingUp(figures, strings);
   const arithmetic = arithmeticOf(figures, bottleneck, hardware);
   const [sum, ownCause] = explanationOf(arithmetic, bottleneck, strings);
-  const isMoving = arithmetic.kind !== 'move' && figures.links.some(({ kind }) => kind === 'move');
-  const cause = isMoving ? `${ownCause} ${strings.causes.moving}` : ownCause;
+  const cause = arithmetic.kind !== 'move' && isMoving(figures) ? `${ownCause} ${strings.causes.moving}` : ownCause;
   const effect = effectOf(figures, bottleneck, strings);
   if (arithmetic.kind === 'stalled') {
     const isProducer = figures.producers.some(({ host }) => host === bottleneck.client);
@@ -65,7 +64,13 @@ function keepingUp(figures: LoadFigures, strings: Strings): LoadText {
         ? strings.busiest(strings.clientLimits.producerCpu(producer.host), percentText(producer.cpuUse))
         : strings.busiest(strings.limits[busiest.resource](ids, false), percentText(busiest.use));
   const sum = offered === 0 ? strings.arithmetic.idle : strings.arithmetic.keepsUp(figureText(offered));
-  return { claim: strings.noBottleneck, limit: null, figures: sum, cause, effect: strings.raiseLoad };
+  // More load would slow the move down.
+  const effect = isMoving(figures) ? strings.stillMoving : strings.raiseLoad;
+  return { claim: strings.noBottleneck, limit: null, figures: sum, cause, effect };
+}
+
+function isMoving({ links }: LoadFigures): boolean {
+  return links.some(({ kind }) => kind === 'move');
 }
 
 /** A quota is set on purpose, so it is not called a bottleneck. */

@@ -1,8 +1,12 @@
 // @vitest-environment dom
+import { flushSync } from 'react-dom';
 import { expect, test } from 'vitest';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import type { ClusterMode } from '../../../engine/world/scenario.ts';
 import { smallConsumer, smallProducer } from '../../../scenario/format/small-machines.ts';
 import { dragSlider } from '../../../testing/learners/load-actions.ts';
+import { EmbedPage } from '../../app/EmbedPage.tsx';
+import { GifScene } from '../../gif/GifScene.tsx';
 import { Narrator } from '../../narrator/Narrator.tsx';
 import { WhyPanel } from '../../panels/why/WhyPanel.tsx';
 import { openCluster } from './cluster-page.test-support.ts';
@@ -34,11 +38,11 @@ async function openUnderLoad(mode: ClusterMode = 'kraft', width = 1366) {
       await page.play(100);
     },
     /** Asks Why?, and makes a change that it offers. */
-    follow: async (text: string) => {
+    follow: async (text: string | RegExp) => {
       await page.click('.why-button');
       const offered = page.all('.remedies button');
-      expect(offered.map((one) => one.textContent)).toContain(text);
-      offered.find((one) => one.textContent === text)?.click();
+      expect(offered.map((one) => one.textContent)).toContainEqual(expect.stringMatching(text));
+      offered.find((one) => one.textContent.match(text) !== null)?.click();
       await page.play(100);
     },
   };
@@ -85,6 +89,22 @@ test.each(['kraft', 'zookeeper'] as const)(
   },
 );
 
+test('a GIF has the narrator’s headline under load, and in a close-up', async () => {
+  const page = await openCluster('kraft', 'underLoad', <GifScene view="stage" captions={[]} />);
+  await page.send({ type: 'alterProducer', client: 'producer-1', workload: { recordsPerSecond: 60 } });
+  await page.until('.gif-narrator [role=status]', 'The bottleneck is', 1000);
+  expect(page.text('.gif-narrator [role=status]')).toContain('broker 1’s request threads');
+  setUiState(page.store, { level: 'producer' });
+  await page.until('.gif-narrator [role=status]', 'send() keeps waiting for free buffer memory.', 1000);
+});
+
+test('an embed under load says when it plays slower', async () => {
+  const page = await openCluster('kraft', 'underLoad', <EmbedPage controls="minimal" />, 600);
+  expect(page.text('.slow-note')).toBe('');
+  flushSync(() => page.store.setState(({ status }) => ({ status: status && { ...status, reachedSpeed: 0.5 } })));
+  expect(page.text('.slow-note')).toMatch(/^(This computer cannot keep up|You chose 1×)/);
+});
+
 test('a replaying group reads from the disk, and its quota shows without red', async () => {
   const page = await openUnderLoad();
   await page.send({
@@ -117,6 +137,32 @@ test('a buffer that is too small for its partitions is named, and the advice to 
   await page.says('The bottleneck is producer-1’s buffer: it has room for only 4 batches, for 3 partitions.');
   await page.follow('Raise buffer.memory');
   await page.says('No bottleneck');
+});
+
+test('a move to a new broker that the load starves ends after the advice to lower the load', async () => {
+  const page = await openUnderLoad();
+  const configs = { 'batch.size': '16384', 'buffer.memory': '147456' };
+  await page.send({ type: 'alterProducer', client: 'producer-1', configs, workload: { recordsPerSecond: 100 } });
+  await page.says('The bottleneck is');
+  await page.follow('Use 3 partitions');
+  await page.play(20_000);
+  await page.follow('Compress with lz4');
+  await page.setLoad(300);
+  await page.play(10_000);
+  await page.follow('Add a broker');
+  await page.play(15_000);
+  await page.follow('Use 4 partitions');
+  await page.play(15_000);
+  await page.follow('Spread the replicas evenly');
+  await page.play(10_000);
+  const isMoving = () => page.store.getState().view.partitions.some(({ adding }) => adding.length > 0);
+  expect(isMoving()).toBe(true);
+  await page.follow(/^Lower the load to \d+ until the move ends$/);
+  await page.says('No bottleneck');
+  expect([isMoving(), page.text(DETAIL)]).toEqual([true, expect.stringMatching(/Replicas are still moving\.$/)]);
+  for (let second = 0; second < 120 && isMoving(); second += 5) await page.play(5000);
+  expect(isMoving()).toBe(false);
+  await page.until(DETAIL, 'Raise the load', 1000);
 });
 
 test('with acks=0, records are called sent, and with two producers the narrator says whose they are', async () => {
