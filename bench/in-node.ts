@@ -11,6 +11,7 @@ import { measureSearch } from './search.ts';
 import { measureSeek } from './seek.ts';
 import { measureControlPlanes } from './control-planes.ts';
 import { measureLoadedHistory } from './loaded-history.ts';
+import { measureChartDelay } from './chart-delay.ts';
 import { measureHardware } from './hardware.ts';
 
 /**
@@ -29,6 +30,7 @@ const MEASUREMENTS: Readonly<
   'control-planes': measureControlPlanes,
   hardware: measureHardware,
   'loaded-history': measureLoadedHistory,
+  'chart-delay': measureChartDelay,
   search: measureSearch,
   memory: measureMemory,
   clients: measureClients,

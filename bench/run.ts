@@ -74,7 +74,8 @@ async function main(options: readonly string[]): Promise<number> {
   if (options.includes('--first-screen')) lines.push(...(await measureFirstScreen()));
   if (options.includes('--under-load')) {
     await buildForNode();
-    lines.push(...measureInNode('loaded-history', print), ...(await measureUnderLoad()));
+    lines.push(...measureInNode('loaded-history', print), ...measureInNode('chart-delay', print));
+    lines.push(...(await measureUnderLoad()));
   }
   if (options.includes('--gif')) lines.push(...(await measureGif()));
   if (options.includes('--teaching')) lines.push(...(await measureTeaching()));

@@ -1,11 +1,9 @@
 import type { Browser, Page } from '@playwright/test';
 import { waitForMachines } from '../e2e/page-actions.ts';
-import { required } from '../src/engine/kernel/assert.ts';
 import type { Scenario } from '../src/engine/world/scenario.ts';
-import { builtInScenarios } from '../src/scenario/built-in/built-in-scenarios.ts';
-import { builtInForMode } from '../src/scenario/built-in/built-in.ts';
 import type { Level } from '../src/scenario/links/view-state.ts';
 import { heaviestLessonScenario } from './bench-scenario.ts';
+import { bottleneckScenarios } from './bottleneck-scenarios.ts';
 import type { Measurement } from './measure.ts';
 import { runOfManyCommands } from './open-link.ts';
 import { inBrowser, linkOf, withBuiltPage } from './page.ts';
@@ -33,11 +31,11 @@ export function measureUnderLoad(): Promise<Measurement[]> {
 
 /** Returns each bottleneck scenario after its last change, and the heaviest lesson at four levels. */
 function loadedRuns(): LoadedRun[] {
-  const scenarios = builtInScenarios
-    .filter(({ name }) => name.startsWith('bottleneck-'))
-    .map((scenario) => required(builtInForMode(scenario, 'kraft'), 'a built-in scenario'));
   return [
-    ...scenarios.map((scenario) => ({ name: scenario.name, link: linkTo(scenario, scenario.untilMs, 'cluster') })),
+    ...bottleneckScenarios().map((scenario) => ({
+      name: scenario.name,
+      link: linkTo(scenario, scenario.untilMs, 'cluster'),
+    })),
     ...(['cluster', 'replicas', 'disk', 'producer'] as const).map((level) => ({
       name: `lesson in ${level}`,
       link: linkTo(heaviestLessonScenario(), LESSON_OPENS_MS, level),
