@@ -1,6 +1,7 @@
+import { isMemoryExhausted } from '../../engine/client/producer/accumulator.ts';
 import type { ConsumerState } from '../../engine/client/consumer/state/consumer-state.ts';
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
-import { sendTimesAt } from '../../engine/client/producer/send-times.ts';
+import { isCompressing, sendTimesAt } from '../../engine/client/producer/send-times.ts';
 import { offeredCount } from '../../engine/client/producer/workload.ts';
 import { limitOf } from '../../engine/broker/quotas/client-throttling.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
@@ -69,6 +70,8 @@ export interface ProducerSample
   readonly overdueUs: number;
   /** Whether a batch waits for a partition that has no running leader. */
   readonly lacksLeader: boolean;
+  /** Whether send() waits for the topic's metadata. Its record is then in no batch. */
+  readonly lacksMetadata: boolean;
   readonly valueBytes: number;
   readonly recordsPerSecond: number;
   /** Until when new configs last kept the application from sending, while it closed its KafkaProducer. */
@@ -168,6 +171,7 @@ function sampleProducer(
     hasBacklog: mapValues(queues).some((batches) => batches.length > 2),
     overdueUs: world.nowUs - createdUs - msToUs(settings.lingerMs),
     lacksLeader: mapEntries(queues).some(([key, batches]) => batches.length > 0 && !leaders.has(key)),
+    lacksMetadata: waitsForMetadata(producer),
     valueBytes: config.workload.valueBytes,
     recordsPerSecond: config.workload.recordsPerSecond,
     replacedUs: producer.successor === null ? (producer.lastReplacement?.end?.atUs ?? -1) : world.nowUs,
@@ -180,6 +184,10 @@ function sampleProducer(
     },
     quota: quotaOf(world, net, 'produce'),
   };
+}
+
+function waitsForMetadata(state: ProducerState): boolean {
+  return state.blocked.length > 0 && !isCompressing(state) && !isMemoryExhausted({ state });
 }
 
 function sampleConsumer(

@@ -139,7 +139,11 @@ function producerLoad({ first, last, perUs }: Increase<ProducerSample>, sinceUs:
   // Records that only linger can make the counts differ too, so a shortfall needs a second sign.
   const isFallingBehind =
     perUs.acknowledged * US_PER_SECOND < KEEPING_UP * offeredPerSecond &&
-    (last.hasBacklog || last.overdueUs > OVERDUE_US || perUs.compressionUs > KEEPING_UP || isThrottled);
+    (last.hasBacklog ||
+      last.lacksMetadata ||
+      last.overdueUs > OVERDUE_US ||
+      perUs.compressionUs > KEEPING_UP ||
+      isThrottled);
   return {
     host: last.host,
     leaders: last.leaders,
