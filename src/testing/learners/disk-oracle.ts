@@ -15,6 +15,7 @@ export interface DumpedBatch {
   readonly position: number;
   readonly size: number;
   readonly isValid: boolean;
+  readonly isCompressed: boolean;
   /** The lines of its records. */
   readonly records: string[];
 }
@@ -82,8 +83,9 @@ export class DiskOracle {
         const [first, last, position, size] = ['baseOffset', 'lastOffset', 'position', 'size'].map((name) =>
           Number(new RegExp(`\\b${name}: (-?\\d+)`).exec(line)?.[1]),
         ) as [number, number, number, number];
+        const [isValid, isCompressed] = [line.endsWith('isvalid: true'), !line.includes('compresscodec: none')];
         if (line.startsWith('baseOffset: '))
-          batches.push({ path, first, last, position, size, isValid: line.endsWith('isvalid: true'), records: [] });
+          batches.push({ path, first, last, position, size, isValid, isCompressed, records: [] });
         else if (line.startsWith('| ')) batches.at(-1)?.records.push(line);
       }
     return batches;

@@ -171,7 +171,12 @@ function checkOpenBatch(scene: Element, files: DiskOracle): void {
   const rows = all(panel, 'tbody tr').map((row) => all(row, 'td').map((cell) => cell.textContent));
   check(batch?.records.length === rows.length, 'an open batch lists its records', panel.textContent);
   const bytes = rows.reduce((sum, row) => sum + (numbersIn(row[3] ?? '')[0] ?? 0), 61);
-  check(bytes === batch.size, 'the records and the header add up to the batch', `${bytes} of ${batch.size}`);
+  const isExplained = panel.textContent.includes('the sizes below are before compression');
+  check(
+    batch.isCompressed ? isExplained : bytes === batch.size && !isExplained,
+    'the records and the header add up to the batch',
+    `${bytes} of ${batch.size}`,
+  );
   for (const [i, [offset, key, value, , timestamp = '']] of rows.entries()) {
     const line = batch.records[i] ?? '';
     const isText = !files.key.startsWith('__') && !line.includes('endTxnMarker') && key !== 'null';

@@ -302,6 +302,7 @@ export const controllersEn = {
       CreatePartitions: 'Add partitions',
       IncrementalAlterConfigs: 'Change a config',
       AlterConfigs: 'Change a config',
+      AlterClientQuotas: 'Change a quota',
       ElectLeaders: 'Elect leaders',
       AlterPartitionReassignments: 'Move replicas',
       AddRaftVoter: 'Add a voter',

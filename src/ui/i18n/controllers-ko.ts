@@ -277,6 +277,7 @@ export const controllersKo: PanelStrings['controllers'] = {
       CreatePartitions: '파티션 추가',
       IncrementalAlterConfigs: '설정 변경',
       AlterConfigs: '설정 변경',
+      AlterClientQuotas: '할당량 변경',
       ElectLeaders: '리더 선출',
       AlterPartitionReassignments: '복제본 재할당',
       AddRaftVoter: '투표자 추가',

@@ -66,6 +66,7 @@ const FORWARDED: Readonly<Record<string, RegExp>> = {
   'Delete a topic': /^DeleteTopics$/,
   'Add partitions': /^CreatePartitions$/,
   'Change a config': /AlterConfigs$/,
+  'Change a quota': /^AlterClientQuotas$/,
   'Elect leaders': /^ElectLeaders$/,
   'Move replicas': /^AlterPartitionReassignments$/,
   'Add a voter': /^AddRaftVoter$/,
