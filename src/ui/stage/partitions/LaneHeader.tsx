@@ -36,6 +36,7 @@ export function LaneHeader({ lane, title, children }: LaneHeaderProps) {
       <button
         type="button"
         className="lane-link"
+        data-anchor={`title ${key}`}
         aria-label={partitions.lane.replicasOf(key)}
         onClick={(event) =>
           openLevel(

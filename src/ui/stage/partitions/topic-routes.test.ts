@@ -9,6 +9,7 @@ const ENDS: Ends = new Map(
     producer: [0, 0, 200, 160],
     'lane orders-0': [230, 100, 650, 100],
     'corridor orders-0': [334, 114, 0, 0],
+    'title orders-0': [380, 104, 60, 16],
     'track orders-0': [334, 122, 534, 78],
     'well orders-0': [334, 138, 398, 44],
     'waiting orders-0': [736, 149, 136, 22],
@@ -33,7 +34,7 @@ function routeOf(
   client: string,
   api: string,
   link: MessageContent['link'],
-  { isResponse = false, isNarrow = false } = {},
+  { isResponse = false, isNarrow = false, lostUs = null as number | null } = {},
 ): MessageRoute | undefined {
   const message: StoryMessage = {
     id: '1',
@@ -45,7 +46,7 @@ function routeOf(
     sentUs: 0,
     arrivesUs: 1,
     state: 'travelling',
-    lostUs: null,
+    lostUs,
     isLabelled: true,
     key: link === 'records' ? 'orders-0' : null,
     error: null,
@@ -61,6 +62,11 @@ test('a Produce request travels above its lane, and its record drops into the sl
     { x: 634, y: 114 },
     { x: 634, y: 160 },
   ]);
+});
+
+test('an acknowledgment that will be lost stops before the title of its lane', () => {
+  const startOf = (lostUs: number | null) => routeOf('p', 'Produce', 'records', { isResponse: true, lostUs })?.path[0];
+  expect([startOf(null)?.x, startOf(1)]).toEqual([200, { x: 440, y: 114 }]);
 });
 
 test('a Fetch request starts at the consumer and waits at the right of the lane', () => {

@@ -145,5 +145,17 @@ function routeOnLink(
   if (track === undefined || well === undefined || end === undefined) return { path: wire };
   const x = clamp(track.x + (nextSlotXs.get(key ?? '') ?? 0), track.x, rightOf(track));
   const path = [...wire.slice(0, -1), { x, y: end.y }];
-  return message.isResponse ? { path } : { path, slot: { x, y: middleY(well) } };
+  if (!message.isResponse) return { path, slot: { x, y: middleY(well) } };
+  // A lost response rests where it ends, which must not be on a title that stands above the track.
+  const title = ends.get(`title ${key}`);
+  const passesTitle = title !== undefined && rightOf(title) > track.x && rightOf(title) < x;
+  return {
+    path:
+      message.lostUs !== null && passesTitle
+        ? [
+            { x: rightOf(title), y: end.y },
+            { x, y: end.y },
+          ]
+        : path,
+  };
 }
