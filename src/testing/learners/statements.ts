@@ -97,8 +97,17 @@ export const STATEMENTS: readonly Statement[] = [
   [/(\w+-\d+) has no leader/g, ({ oracle }, key) => oracle.partition(key)?.leader === -1],
   [
     /(\d+) partitions are unavailable/g,
-    ({ oracle }, count) =>
-      oracle.userPartitions().filter(({ key }) => oracle.workingLeader(key) === null).length === +count,
+    ({ oracle }, count) => {
+      const leaderless = oracle.userPartitions().filter(({ key }) => oracle.workingLeader(key) === null);
+      // A new partition is being created while its running leader has yet to learn of it. It counts if that cannot happen.
+      const isNew = ({ key, leader, leaderEpoch }: (typeof leaderless)[number]): boolean =>
+        leader !== null &&
+        leader >= 0 &&
+        leaderEpoch === 0 &&
+        oracle.status(leader) === 'running' &&
+        oracle.replica(key, leader) === undefined;
+      return +count <= leaderless.length && +count >= leaderless.filter((one) => !isNew(one)).length;
+    },
   ],
   [/(\d+) partitions: under-replicated/g, ({ oracle }, count) => underReplicatedCount(oracle) === +count],
   [/(\d+) (?:more partitions|partitions:)/g, ({ oracle }, count) => +count <= oracle.userPartitions().length],
