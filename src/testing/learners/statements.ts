@@ -21,10 +21,28 @@ function isSameSet(text: string, ids: readonly number[] = []): boolean {
   return numbersIn(text).length === ids.length && numbersIn(text).every((id) => ids.includes(id));
 }
 
-function underReplicatedCount(oracle: Oracle): number {
-  return oracle
-    .userPartitions()
-    .filter(({ key, replicas, adding }) => oracle.knownIsr(key).length < replicas.length - adding.length).length;
+/** Returns whether `count` partitions match. The page may leave out those that are being created. */
+function isCountOf(
+  oracle: Oracle,
+  count: number,
+  matches: (oracle: Oracle, partition: PartitionImage) => boolean,
+): boolean {
+  const matching = oracle.userPartitions().filter((partition) => matches(oracle, partition));
+  return count <= matching.length && count >= matching.filter((one) => !isBeingCreated(oracle, one)).length;
+}
+
+/** Returns whether a new partition's running leader has yet to learn of it. */
+function isBeingCreated(oracle: Oracle, { key, leader, leaderEpoch }: PartitionImage): boolean {
+  if (leader === null || leader < 0 || leaderEpoch > 0) return false;
+  return oracle.status(leader) === 'running' && oracle.replica(key, leader) === undefined;
+}
+
+function isUnderReplicated(oracle: Oracle, { key, replicas, adding }: PartitionImage): boolean {
+  return oracle.knownIsr(key).length < replicas.length - adding.length;
+}
+
+function isLeaderless(oracle: Oracle, { key }: PartitionImage): boolean {
+  return oracle.workingLeader(key) === null;
 }
 
 function hasEveryCommittedRecord({ logs }: Subject, brokerId: number): boolean {
@@ -95,23 +113,10 @@ export const STATEMENTS: readonly Statement[] = [
       +count < oracle.image.partitions.filter(({ key }) => oracle.workingLeader(key) === null).length,
   ],
   [/(\w+-\d+) has no leader/g, ({ oracle }, key) => oracle.partition(key)?.leader === -1],
-  [
-    /(\d+) partitions are unavailable/g,
-    ({ oracle }, count) => {
-      const leaderless = oracle.userPartitions().filter(({ key }) => oracle.workingLeader(key) === null);
-      // A new partition is being created while its running leader has yet to learn of it. It counts if that cannot happen.
-      const isNew = ({ key, leader, leaderEpoch }: (typeof leaderless)[number]): boolean =>
-        leader !== null &&
-        leader >= 0 &&
-        leaderEpoch === 0 &&
-        oracle.status(leader) === 'running' &&
-        oracle.replica(key, leader) === undefined;
-      return +count <= leaderless.length && +count >= leaderless.filter((one) => !isNew(one)).length;
-    },
-  ],
-  [/(\d+) partitions: under-replicated/g, ({ oracle }, count) => underReplicatedCount(oracle) === +count],
+  [/(\d+) partitions are unavailable/g, ({ oracle }, count) => isCountOf(oracle, +count, isLeaderless)],
+  [/(\d+) partitions: under-replicated/g, ({ oracle }, count) => isCountOf(oracle, +count, isUnderReplicated)],
   [/(\d+) (?:more partitions|partitions:)/g, ({ oracle }, count) => +count <= oracle.userPartitions().length],
-  [/All replicas are in sync/g, ({ oracle }) => underReplicatedCount(oracle) === 0],
+  [/All replicas are in sync/g, ({ oracle }) => isCountOf(oracle, 0, isUnderReplicated)],
   [
     /all (\d+) replicas are in sync/g,
     ({ oracle, key, partition: { replicas } }, count) =>
