@@ -9,7 +9,7 @@ const SECOND_US = 1_000_000;
 /** A level of the line is its median over this many points. */
 const LEVEL_POINTS = 10;
 const WATCHED_US = 20 * SECOND_US;
-/** A smaller step cannot be told from the line's noise. */
+/** A smaller relative change of the rate is within the normal variation of the measurements. */
 const MIN_STEP = 0.15;
 
 /** Measures how long after each change of a bottleneck scenario the acknowledged rate is halfway to its new level. */

@@ -146,7 +146,7 @@ function routeOnLink(
   const x = clamp(track.x + (nextSlotXs.get(key ?? '') ?? 0), track.x, rightOf(track));
   const path = [...wire.slice(0, -1), { x, y: end.y }];
   if (!message.isResponse) return { path, slot: { x, y: middleY(well) } };
-  // A lost response rests where it ends, which must not be on a title that stands above the track.
+  // A lost response stays at the end of its path, so the path ends before a title above the track.
   const title = ends.get(`title ${key}`);
   const passesTitle = title !== undefined && rightOf(title) > track.x && rightOf(title) < x;
   return {
