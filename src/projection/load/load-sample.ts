@@ -1,7 +1,6 @@
-import { isMemoryExhausted } from '../../engine/client/producer/accumulator.ts';
 import type { ConsumerState } from '../../engine/client/consumer/state/consumer-state.ts';
 import type { ProducerState } from '../../engine/client/producer/producer-state.ts';
-import { isCompressing, sendTimesAt } from '../../engine/client/producer/send-times.ts';
+import { sendTimesAt } from '../../engine/client/producer/send-times.ts';
 import { offeredCount } from '../../engine/client/producer/workload.ts';
 import { limitOf } from '../../engine/broker/quotas/client-throttling.ts';
 import type { Partition } from '../../engine/broker/partition/partition.ts';
@@ -15,6 +14,7 @@ import type { NetworkClientState } from '../../engine/network-client/network-cli
 import type { World } from '../../engine/world/world-state.ts';
 import { leadersOf, runningBrokers } from '../leaders.ts';
 import type { ClientQuotaView, ProducerSetup } from '../load-view.ts';
+import { sendBlockedOn } from '../producer/blocked-send.ts';
 
 /** The counters of the running brokers, producers and consumers at one time. Two samples give a measurement. */
 export interface LoadSample {
@@ -171,7 +171,7 @@ function sampleProducer(
     hasBacklog: mapValues(queues).some((batches) => batches.length > 2),
     overdueUs: world.nowUs - createdUs - msToUs(settings.lingerMs),
     lacksLeader: mapEntries(queues).some(([key, batches]) => batches.length > 0 && !leaders.has(key)),
-    lacksMetadata: waitsForMetadata(producer),
+    lacksMetadata: sendBlockedOn(producer) === 'metadata',
     valueBytes: config.workload.valueBytes,
     recordsPerSecond: config.workload.recordsPerSecond,
     replacedUs: producer.successor === null ? (producer.lastReplacement?.end?.atUs ?? -1) : world.nowUs,
@@ -184,10 +184,6 @@ function sampleProducer(
     },
     quota: quotaOf(world, net, 'produce'),
   };
-}
-
-function waitsForMetadata(state: ProducerState): boolean {
-  return state.blocked.length > 0 && !isCompressing(state) && !isMemoryExhausted({ state });
 }
 
 function sampleConsumer(

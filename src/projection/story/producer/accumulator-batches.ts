@@ -1,5 +1,3 @@
-import { isMemoryExhausted } from '../../../engine/client/producer/accumulator.ts';
-import { isCompressing } from '../../../engine/client/producer/send-times.ts';
 import { estimatedBytes } from '../../../engine/client/producer/compression.ts';
 import { sequenceOf } from '../../../engine/client/producer/idempotence.ts';
 import type {
@@ -20,6 +18,7 @@ import { exactRecordSize, recordSizeUpperBound } from '../../../engine/protocol/
 import type { World } from '../../../engine/world/world-state.ts';
 import { shortened } from '../../focus/log-records.ts';
 import { memoize } from '../../memoize.ts';
+import { sendBlockedOn } from '../../producer/blocked-send.ts';
 import type { PartitionKey } from '../../view.ts';
 import { READING_US, type SentRecord } from '../story-frame.ts';
 import { MAX_SENT, type BatchSource } from './batch-source.ts';
@@ -141,6 +140,7 @@ function insideOf(context: Context, held: readonly ProducerBatch[]): SenderInsid
   const { blocked, successor, transactionManager: manager } = state;
   const buffered = held.filter(({ isSplit }) => !isSplit);
   const [first] = blocked;
+  const on = sendBlockedOn(state);
   return {
     placement: placementOf(context),
     usedBytes: state.usedBytes,
@@ -148,13 +148,9 @@ function insideOf(context: Context, held: readonly ProducerBatch[]): SenderInsid
       buffered.length > MAX_BLOCKS ? null : buffered.sort((a, b) => a.id - b.id).map(({ bufferBytes }) => bufferBytes),
     heldCount: recordCountOf(held),
     blocked:
-      first === undefined || isCompressing(state)
+      first === undefined || on === null
         ? null
-        : {
-            count: blocked.length,
-            on: isMemoryExhausted({ state }) ? 'memory' : 'metadata',
-            untilUs: first.sinceUs + msToUs(state.settings.maxBlockMs),
-          },
+        : { count: blocked.length, on, untilUs: first.sinceUs + msToUs(state.settings.maxBlockMs) },
     closing: successor === null ? null : successor === 'exit' ? 'exit' : 'restart',
     restart: restartOf(state),
     fatalError: manager?.state === 'FATAL_ERROR' ? (manager.lastError?.error ?? null) : null,
