@@ -58,3 +58,34 @@ test('a replay is marked truthfully in the Partitions view, and a false badge fa
   lane.badge = () => badge(3);
   expect(await playVisit(replay)).toMatchObject({ property: 'a badge says how often a record was processed' });
 });
+
+test.for([
+  [
+    'an under-replicated count that is one too low',
+    { partitions: (count) => `${count - 1} partitions` },
+    'under-replicated',
+  ],
+  [
+    'an under-replicated count that is one too high',
+    { partitions: (count) => `${count + 1} partitions` },
+    'under-replicated',
+  ],
+  [
+    'an outage count that is one too low',
+    { manyLeaderless: (count) => `${count - 1} partitions are unavailable.` },
+    'are unavailable',
+  ],
+  [
+    'an outage count that is one too high',
+    { manyLeaderless: (count) => `${count + 1} partitions are unavailable.` },
+    'are unavailable',
+  ],
+  ['"All replicas are in sync" after a kill', { underReplicated: () => 'All replicas are in sync.' }, 'All replicas'],
+])('%s fails', async ([, falseStrings, sentence], { onTestFinished }) => {
+  const { health } = en.narrator;
+  const original = { ...health };
+  onTestFinished(() => void Object.assign(health, original));
+  Object.assign(health, falseStrings);
+  const failure = await playVisit({ ...visit(['Broker 1 kill', 20_000]), cluster: 'manyPartitions' });
+  expect(failure?.detail).toContain(sentence);
+});
