@@ -62,22 +62,22 @@ test('a replay is marked truthfully in the Partitions view, and a false badge fa
 test.for([
   [
     'an under-replicated count that is one too low',
-    { partitions: (count) => `${count - 1} partitions` },
+    { partitions: (count: number) => `${count - 1} partitions` },
     'under-replicated',
   ],
   [
     'an under-replicated count that is one too high',
-    { partitions: (count) => `${count + 1} partitions` },
+    { partitions: (count: number) => `${count + 1} partitions` },
     'under-replicated',
   ],
   [
     'an outage count that is one too low',
-    { manyLeaderless: (count) => `${count - 1} partitions are unavailable.` },
+    { manyLeaderless: (count: number) => `${count - 1} partitions are unavailable.` },
     'are unavailable',
   ],
   [
     'an outage count that is one too high',
-    { manyLeaderless: (count) => `${count + 1} partitions are unavailable.` },
+    { manyLeaderless: (count: number) => `${count + 1} partitions are unavailable.` },
     'are unavailable',
   ],
   ['"All replicas are in sync" after a kill', { underReplicated: () => 'All replicas are in sync.' }, 'All replicas'],
