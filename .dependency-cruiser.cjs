@@ -21,7 +21,7 @@ const ENGINE = [
 
 /** The folders of `src` from the bottom up. */
 const LAYERS = [
-  ['engine', 'offline'],
+  ['engine', 'offline', 'downloads'],
   ['projection'],
   ['scenario'],
   ['runtime'],
@@ -54,7 +54,8 @@ const PAGE_LIBRARIES = [
   'zustand',
 ];
 /** The folders whose code can run in the page. */
-const IN_PAGE = '^src/(engine|projection|scenario|runtime|simulation|lessons|kafka-tools|app|ui|manual/browser)/';
+const IN_PAGE =
+  '^src/(engine|downloads|projection|scenario|runtime|simulation|lessons|kafka-tools|app|ui|manual/browser)/';
 
 /** These read files or generate code, and run only in Node. */
 const NODE_ONLY = ['^src/engine/protocol/generate/', 'json-schema\\.ts$'];

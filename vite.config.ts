@@ -5,10 +5,11 @@ import { precache, SERVICE_WORKER } from './src/offline/precache.ts';
 import { workerChunks } from './scripts/worker-chunks.ts';
 import { testProjects } from './src/testing/test-projects.ts';
 import { manual } from './src/manual/manual-plugin.ts';
+import { inlineScript } from './scripts/inline-script.ts';
 
 export default defineConfig(({ mode }) => ({
   base: './',
-  plugins: [react(), workerChunks(), manual(), precache()],
+  plugins: [react(), workerChunks(), manual(), inlineScript(), precache()],
   build: {
     target: 'es2024',
     chunkSizeWarningLimit: 1200,

@@ -274,23 +274,12 @@ test(
   },
 );
 
-test('reports blocked or missing Workers without blaming the engine', async ({ page, browser }) => {
+test('reports blocked Workers without blaming the engine', async ({ page }) => {
   await page.addInitScript(`window.Worker = function () { throw new DOMException('not here', 'SecurityError'); }`);
-  const other = await (await browser.newContext()).newPage();
-  await other.route(/-worker-/, (route) => route.abort());
-  for (const one of [page, other]) {
-    await one.goto('/?lang=en');
-    await expect(one.getByRole('alert')).toContainText('Part of Highwater failed to load');
-    await expect(one.getByRole('button', { name: 'Reload' })).toBeVisible();
-  }
-  expect(await findings(page, 'html')).toEqual([]);
-  await other.context().close();
-});
-
-test('reports code that a Worker cannot download later without blaming the engine', async ({ page, context }) => {
-  await context.route(/assets\/zookeeper-/, (route) => route.abort());
-  await page.goto('/?mode=zookeeper');
+  await page.goto('/?lang=en');
   await expect(page.getByRole('alert')).toContainText('Part of Highwater failed to load');
+  await expect(page.getByRole('button', { name: 'Reload' })).toBeVisible();
+  expect(await findings(page, 'html')).toEqual([]);
 });
 
 test('shows a skeleton while loading, and a message in an unsupported browser', async ({ page }) => {

@@ -32,6 +32,8 @@ test('lets the embedding page play, receive the time, kill the leader, and seek 
   await page.getByRole('button', { name: 'Kill broker 1' }).click();
   await expect(page.locator('#answer')).toHaveText('done');
   await expect(frame.locator(KILLED)).toBeVisible();
+  // The machines have taken a command, so they run inside the run Worker.
+  expect(server.served.filter(({ path }) => path.includes('machine-worker'))).toEqual([]);
   await frame.getByRole('button', { name: 'Pause' }).click();
   await expect.poll(() => page.evaluate('received.at(-1).playing')).toBe(false);
 

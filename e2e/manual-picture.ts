@@ -14,10 +14,12 @@ export async function manualPicture(subject: Locator, name: string): Promise<voi
     .resize({ width: 1000, withoutEnlargement: true })
     .webp({ quality: 50, effort: 6 })
     .toBuffer();
-  if (!existsSync(file) || !(await looksTheSame(readFileSync(file), picture))) writeFileSync(file, picture);
+  if (!existsSync(file) || (await changedShare(readFileSync(file), picture)) > 0) writeFileSync(file, picture);
 }
 
-async function looksTheSame(before: Buffer, after: Buffer): Promise<boolean> {
+/** Returns the share of colour values that differ by more than noise, or 1 if the pictures' sizes differ. */
+export async function changedShare(before: Buffer, after: Buffer): Promise<number> {
   const [a, b] = await Promise.all([sharp(before).raw().toBuffer(), sharp(after).raw().toBuffer()]);
-  return a.length === b.length && a.every((value, i) => Math.abs(value - b.readUInt8(i)) < NOISE);
+  if (a.length !== b.length) return 1;
+  return a.filter((value, i) => Math.abs(value - b.readUInt8(i)) >= NOISE).length / a.length;
 }

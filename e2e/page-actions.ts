@@ -253,10 +253,10 @@ export async function openWithDelayedScript(page: Page, script: RegExp, address 
   return release;
 }
 
-/** Opens the page and leaves it in its loading state. */
+/** Opens a link and leaves the page waiting for its run. */
 export async function openLoading(page: Page): Promise<void> {
   await page.route(/\/assets\/history-worker-/, (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
-  await page.goto('/');
+  await page.goto('/#/1/first-look');
 }
 
 /** Switches between English and Korean without loading the run again. */

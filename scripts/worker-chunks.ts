@@ -14,7 +14,7 @@ const CLIENTS = 'src/engine/machine/programs/clients.ts';
 const SCENARIOS = 'src/scenario/built-in/built-in-scenarios.ts';
 const LINK = 'src/scenario/links/link.ts';
 
-const PREFETCHED_CHUNKS = /^shared\.(machine|kraft|clients|history|run|ui)$/;
+const PREFETCHED_FILES = /^assets\/(shared\.(machine|kraft|clients|history|run|ui)-.*\.js|page-styles-.*\.css)$/;
 
 /** These stay out of shared chunks, so that no thread runs the entry of another, and the styles keep their order. */
 const ENTRY_MODULES = /index\.html|src\/(main\.|open-page|manual\/)|\.css$/;
@@ -59,11 +59,11 @@ export function workerChunks(): Plugin {
         });
       },
     },
-    // The engine and the UI download from the start, instead of after the first script has asked for them.
+    // The engine, the UI and its styles download from the start, instead of after the first script has asked for them.
     transformIndexHtml: (_, { bundle = {} }) =>
-      Object.values(bundle)
-        .filter(({ name }) => PREFETCHED_CHUNKS.test(name ?? ''))
-        .map(({ fileName }) => ({ tag: 'link', attrs: { rel: 'prefetch', href: `./${fileName}` }, injectTo: 'head' })),
+      Object.keys(bundle)
+        .filter((fileName) => PREFETCHED_FILES.test(fileName))
+        .map((fileName) => ({ tag: 'link', attrs: { rel: 'prefetch', href: `./${fileName}` }, injectTo: 'head' })),
     buildEnd() {
       chunkNames = nameChunks(this, workers);
     },

@@ -16,44 +16,12 @@ import { openTextFromUpdate } from './ui/components/text-across-update.ts';
 import { loadStrings, stringsOf } from './ui/i18n/dictionary.ts';
 import { hasSavedLesson, readSavedLesson, saveOpenLesson } from './ui/lessons/saved-lesson.ts';
 import { loadShownLevel } from './ui/stage/frame/levels.ts';
-import './ui/theme/tokens.css';
-import './ui/theme/page.css';
-import './ui/theme/panels.css';
-import './ui/theme/inspector.css';
-import './ui/theme/time.css';
-import './ui/theme/overlays.css';
-import './ui/theme/narrow.css';
-import './ui/theme/files.css';
-import './ui/theme/file-reader.css';
-import './ui/theme/bytes.css';
-import './ui/theme/cluster.css';
-import './ui/theme/simple-stage.css';
-import './ui/theme/motion.css';
-import './ui/theme/replicas-stage.css';
-import './ui/theme/replica-details.css';
-import './ui/theme/zones.css';
-import './ui/theme/lanes.css';
-import './ui/theme/partitions-stage.css';
-import './ui/theme/messages.css';
-import './ui/theme/operator.css';
-import './ui/theme/why.css';
-import './ui/theme/configs.css';
-import './ui/theme/clients.css';
-import './ui/theme/metadata.css';
-import './ui/theme/sharing.css';
-import './ui/theme/runs.css';
-import './ui/theme/flow.css';
-import './ui/theme/lessons.css';
-import './ui/theme/glossary.css';
-import './ui/theme/low.css';
-import './ui/theme/narrator.css';
-import './ui/theme/levels.css';
-import './ui/theme/projector.css';
-import './ui/theme/states.css';
 import { type Address, browserAddress } from './app/session/address.ts';
 import { readPreferences } from './ui/app/preferences.ts';
 import { keepLevelInHistory } from './ui/app/level-history.ts';
 import { openAddress } from './ui/app/open-address.ts';
+import { download } from './downloads/download.ts';
+import { removeLoadingScreen, revealPage } from './ui/loading/loading-screen.ts';
 
 function embedKindOf(query: URLSearchParams): EmbedKind | null {
   if (!query.has('embed')) return null;
@@ -68,6 +36,7 @@ function sessionOf(
 ): Session {
   return liveSession({
     persistsRuns: !query.has('embed'),
+    sharesWorker: query.has('embed'),
     playsThroughCaptions: query.has('embed') && embedKindOf(query) !== 'lesson',
     hasCrashed: !query.has('embed') && watchForCrash(window),
     link,
@@ -102,29 +71,37 @@ export async function openPage(opening: Opening): Promise<void> {
   const { query, preferences } = opening;
   const container = document.getElementById('page');
   if (container === null) throw new Error('expected an element #page in index.html');
-  if (query.has('handout'))
-    await (await import('./ui/lessons/mount-handout.tsx')).mountHandout(container, preferences.language);
-  else if (window.location.hash.startsWith(ATTACH_FRAGMENT)) await openServedCluster(container, preferences);
-  else await openPlayground(container, opening);
+  // A link in index.html would delay the loading screen. This comes first, because the other sheets override its rules.
+  const styled = download(() => import('./ui/theme/page-styles.ts')).then(() => container);
+  if (query.has('handout')) await openHandout(styled, preferences);
+  else if (window.location.hash.startsWith(ATTACH_FRAGMENT)) await openServedCluster(styled, preferences);
+  else await openPlayground(styled, opening);
+}
+
+async function openHandout(page: Promise<HTMLElement>, { language }: Preferences): Promise<void> {
+  const { mountHandout } = await download(() => import('./ui/lessons/mount-handout.tsx'));
+  await mountHandout(await page, language);
+  removeLoadingScreen();
 }
 
 /** Attaches to the cluster of `highwater serve`. The page stores no run and does not work offline. */
-async function openServedCluster(page: HTMLElement, preferences: Preferences): Promise<void> {
+async function openServedCluster(page: Promise<HTMLElement>, preferences: Preferences): Promise<void> {
   const [{ sessionOfServedCluster }, { mountPage }] = await Promise.all([
-    import('./ui/app/attach.ts'),
-    import('./ui/app/mount.tsx'),
+    download(() => import('./ui/app/attach.ts')),
+    download(() => import('./ui/app/mount.tsx')),
     loadStrings(preferences.language),
   ]);
   const playground = startPlayground(sessionOfServedCluster(window.location), preferences);
   entry.rememberRun(null);
   keepLevelInHistory(playground.store, window);
-  mountPage(page, playground);
+  mountPage(await page, playground);
+  revealPage(playground.store);
   // The dialogs and panels must still open after the server has stopped.
   await preloadChunks(idle);
 }
 
 /** Opens the playground, either standalone or embedded. */
-async function openPlayground(page: HTMLElement, { query, preferences }: Opening): Promise<void> {
+async function openPlayground(page: Promise<HTMLElement>, { query, preferences }: Opening): Promise<void> {
   const embedded = embedKindOf(query);
   const words = loadStrings(preferences.language);
   const address = await openAddress(window.location, query);
@@ -135,7 +112,7 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   const mounted = new Promise<void>((resolve) => (onMounted = resolve));
   const savedLesson = (runId !== null || address.link === null) && hasSavedLesson() ? readSavedLesson() : null;
   const resumeSavedLesson = async (): Promise<void> => {
-    if (savedLesson !== null) (await import('./ui/lessons/resume-lesson.ts')).resumeLesson(playground);
+    if (savedLesson !== null) (await download(() => import('./ui/lessons/resume-lesson.ts'))).resumeLesson(playground);
   };
   const onRestoring = (): void => {
     // The saved lesson belongs to the stored run, but it was removed when the substitute closed.
@@ -151,12 +128,13 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
   await resumeSavedLesson();
   // The UI downloads while the history Worker replays the run.
   const [{ EmbedPage, mountPage }] = await Promise.all([
-    import('./ui/app/mount.tsx'),
+    download(() => import('./ui/app/mount.tsx')),
     loadShownLevel(playground.store.getState()),
   ]);
   // Autoplay must begin before the host can send a message.
   if (embedded === 'none' || embedded === 'minimal') await EmbedPage.load();
-  mountPage(page, playground, embedded);
+  mountPage(await page, playground, embedded);
+  revealPage(playground.store);
   onMounted();
   if (embedded === null) {
     isUpdateReady.subscribe(() => {
@@ -173,5 +151,6 @@ async function openPlayground(page: HTMLElement, { query, preferences }: Opening
         .then(registerServiceWorker);
     });
     await openTextFromUpdate(playground.store);
-  } else await (await import('./ui/app/serve-host.ts')).serveHost(playground, embedded, query.get('origin'));
+  } else
+    await (await download(() => import('./ui/app/serve-host.ts'))).serveHost(playground, embedded, query.get('origin'));
 }

@@ -4,11 +4,12 @@ import { browserFrames } from './session/frame-scheduler.ts';
 import { liveSession } from './session/live-session.ts';
 import { pageWorkers, spawnHistoryWorker, spawnRunWorker } from './session/page-workers.ts';
 import type { Preferences } from './store/playground-store.ts';
+import type { WorkerHandle } from '../downloads/retried-worker.ts';
 
 /** Opens a run paused, in Workers of its own. The copy touches neither storage nor the address bar. */
 export function openRunCopy(run: SharedRun, preferences: Preferences): Playground {
-  const workers: Worker[] = [];
-  const tracked = (spawn: () => Worker) => (): Worker => {
+  const workers: WorkerHandle[] = [];
+  const tracked = (spawn: () => WorkerHandle) => (): WorkerHandle => {
     const worker = spawn();
     workers.push(worker);
     return worker;

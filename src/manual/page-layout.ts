@@ -1,6 +1,6 @@
 import { required } from '../engine/kernel/assert.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../engine/kernel/language.ts';
-import { CONTENT_SECURITY_POLICY } from '../offline/precache.ts';
+import { contentSecurityPolicy } from '../offline/precache.ts';
 import { MANUAL_STRINGS } from './browser/strings.ts';
 import { escapeHtml, type ManualPage } from './render-markdown.ts';
 import { helpPathOf, languageOfSource, productUrl, translationOf, urlFrom } from './site-paths.ts';
@@ -26,7 +26,7 @@ export function layOutPage(page: ManualPage, pages: ReadonlyMap<string, ManualPa
 <html lang="${language}" data-theme="light">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${CONTENT_SECURITY_POLICY}">
+<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy()}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escapeHtml(page === contents ? page.title : `${page.title} · ${strings.title}`)}</title>
 <link rel="icon" href="${url('icon.svg')}">

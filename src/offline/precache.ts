@@ -10,20 +10,23 @@ const PUBLIC = /^(icon.*\.(svg|png)|manifest\.webmanifest)$/;
 export const NOT_CACHED = /\.map$/;
 
 /**
- * The content security policy allows only same-origin requests and no inline scripts. Inline styles are allowed,
- * because elements set them.
+ * Returns the content security policy, which allows only same-origin requests, and of inline scripts only the given ones.
+ * Inline styles are allowed, because elements set them.
  */
-export const CONTENT_SECURITY_POLICY = [
-  "default-src 'self'",
-  "script-src 'self' 'wasm-unsafe-eval'",
-  "style-src 'self' 'unsafe-inline'",
-  "img-src 'self' data: blob:",
-  "worker-src 'self' blob:",
-  "frame-src 'self'",
-  "object-src 'none'",
-  "base-uri 'none'",
-  "form-action 'none'",
-].join('; ');
+export function contentSecurityPolicy(inlineScripts: readonly string[] = []): string {
+  const hashes = inlineScripts.map((code) => ` 'sha256-${createHash('sha256').update(code).digest('base64')}'`);
+  return [
+    "default-src 'self'",
+    `script-src 'self' 'wasm-unsafe-eval'${hashes.join('')}`,
+    "style-src 'self' 'unsafe-inline'",
+    "img-src 'self' data: blob:",
+    "worker-src 'self' blob:",
+    "frame-src 'self'",
+    "object-src 'none'",
+    "base-uri 'none'",
+    "form-action 'none'",
+  ].join('; ');
+}
 
 export const SERVICE_WORKER = 'src/offline/service-worker.ts';
 
@@ -33,10 +36,13 @@ export function precache(): Plugin {
     name: 'highwater-precache',
     apply: 'build',
     enforce: 'post',
-    transformIndexHtml: () => [
+    transformIndexHtml: (html) => [
       {
         tag: 'meta',
-        attrs: { 'http-equiv': 'Content-Security-Policy', content: CONTENT_SECURITY_POLICY },
+        attrs: {
+          'http-equiv': 'Content-Security-Policy',
+          content: contentSecurityPolicy(html.match(/(?<=<script>).*?(?=<\/script>)/gs) ?? []),
+        },
         injectTo: 'head-prepend',
       },
     ],

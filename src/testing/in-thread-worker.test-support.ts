@@ -11,18 +11,19 @@ import { serveMachine } from '../runtime/workers/machine-host.ts';
 import type { Port } from '../runtime/workers/messages.ts';
 import { openDevice } from '../runtime/workers/open-device.ts';
 import { portPair } from '../runtime/workers/ports.test-support.ts';
+import { WORKER_STARTED } from '../downloads/worker-signals.ts';
 
 /** Stands in for `Worker`, and runs the code of the Worker with that name in this thread. */
-export class InThreadWorker extends EventTarget {
+export class InThreadWorker {
   onmessage: ((event: { readonly data: unknown }) => void) | null = null;
   private readonly port: Port<unknown, unknown>;
   private readonly scope: Port<unknown, never>;
 
   constructor(_script: URL, { name }: { readonly name: string }) {
-    super();
     [this.port, this.scope] = portPair<never, unknown>();
     this.port.onMessage((data) => this.onmessage?.({ data }));
     serve(name, this.scope);
+    this.scope.post(WORKER_STARTED);
   }
 
   postMessage(message: unknown, transfer: Transferable[] = []): void {

@@ -1,5 +1,6 @@
 import type { SearchService } from './search-service.ts';
 import { serviceClient, workerCountFor, type ServiceClient } from '../workers/service-client.ts';
+import { RetriedWorker } from '../../downloads/retried-worker.ts';
 
 export type Searcher = ServiceClient<SearchService>;
 
@@ -8,7 +9,9 @@ export function spawnSearchers(): readonly Searcher[] {
 }
 
 function spawnSearcher(): Searcher {
-  const worker = new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module', name: 'search' });
+  const worker = new RetriedWorker(
+    () => new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module', name: 'search' }),
+  );
   const client = serviceClient<SearchService>(worker);
   return { ...client, call: (method, argument) => whenVisible().then(() => client.call(method, argument)) };
 }

@@ -1,3 +1,6 @@
 import { serveCalls } from '../workers/serve-calls.ts';
+import { download } from '../../downloads/download.ts';
+import { connectToParent } from '../../downloads/connect-to-parent.ts';
 
-serveCalls(import('./search-service.ts').then(({ searchService }) => searchService()));
+connectToParent();
+serveCalls(download(() => import('./search-service.ts')).then(({ searchService }) => searchService()));

@@ -17,7 +17,8 @@ import { isAutoPace } from '../store/auto-pace.ts';
 import { setUiState, type PlaygroundState } from '../store/playground-store.ts';
 import { showsExerciseResults } from '../store/selectors.ts';
 import { ExercisePace } from './exercise-pace.ts';
-import { runCheck, type CheckProgress } from './run-check.ts';
+import { runCheck, warmUp, type CheckProgress } from './run-check.ts';
+import type { CheckRequest } from '../../lessons/code/check-code.ts';
 
 const MAX_UNDO_COUNT = 100;
 
@@ -75,6 +76,8 @@ export class ExerciseSession {
   #commands: Readonly<Record<'ofCase' | 'own', readonly SharedCommand[]>> = { ofCase: [], own: [] };
   /** The Workers stay between checks, because the second check in a Worker is much faster than the first. */
   #searchers: readonly Searcher[] | null = null;
+  /** The Workers warm up once, unless the learner needs them before that has ended. */
+  #warmUp: 'due' | 'running' | 'over' = 'due';
   #restartCount = 0;
   #isClosed = false;
 
@@ -104,7 +107,11 @@ export class ExerciseSession {
     const exercise = { startUs: this.run.openedUs, showsStage: false };
     setUiState(playground.store, { lesson: this.lesson.id, exercise });
     const unsubscribe = playground.store.subscribe((state) => {
-      if (state.uiState.exercise !== null) return this.#followPace(state);
+      if (state.uiState.exercise !== null) {
+        // The page's own run starts first, because the learner is waiting for that.
+        if (this.#warmUp === 'due' && state.status?.host === 'workers') void this.#warmUpSearchers();
+        return this.#followPace(state);
+      }
       unsubscribe();
       this.#isClosed = true;
       this.#stopSearchers();
@@ -156,11 +163,11 @@ export class ExerciseSession {
     this.#playground.session.pause();
     const show = (check: CheckState): void => this.store.setState({ check });
     show({ phase: 'running', playedCount: 0, caseCount: null });
-    const request = { exercise: this.exercise, code: this.state.code, run: this.run };
     try {
       // The calls of a terminated Worker never settle, so a cancelled check ends here.
-      this.#searchers ??= this.#options.spawnSearchers();
-      const report = await runCheck(this.#searchers, request, (progress) => show({ phase: 'running', ...progress }));
+      const report = await runCheck(this.#takeSearchers(), this.#checkRequest(), (progress) =>
+        show({ phase: 'running', ...progress }),
+      );
       show({ phase: 'done', report });
     } catch (error) {
       this.#stopSearchers();
@@ -182,9 +189,8 @@ export class ExerciseSession {
 
   /** Returns the steps that have led to a violation in the page's run, up to the displayed time. */
   async explain(violation: Violation): Promise<readonly FailureStep[]> {
-    this.#searchers ??= this.#options.spawnSearchers();
     try {
-      return await required(this.#searchers[0], 'a searcher').call('explainRun', {
+      return await required(this.#takeSearchers()[0], 'a searcher').call('explainRun', {
         scenario: this.#scenario(),
         spec: applicationWith(this.exercise, this.state.code),
         violation,
@@ -260,6 +266,27 @@ export class ExerciseSession {
     const isOwn = isAutoPace(state) && showsExerciseResults(state);
     const baseSpeed = isOwn ? this.#pace.speedFor(state.view, this.state.playedCase?.endUs ?? 0) : 1;
     if (baseSpeed !== state.baseSpeed) this.#playground.store.setState({ baseSpeed });
+  }
+
+  #checkRequest(): CheckRequest {
+    return { exercise: this.exercise, code: this.state.code, run: this.run };
+  }
+
+  async #warmUpSearchers(): Promise<void> {
+    this.#warmUp = 'running';
+    try {
+      this.#searchers ??= this.#options.spawnSearchers();
+      await warmUp(this.#searchers, this.#checkRequest(), () => this.#warmUp === 'running');
+    } catch (error) {
+      // The first check starts new Workers, and shows the error if it occurs again.
+      if (this.#warmUp === 'running') this.#stopSearchers();
+      reportError(error);
+    }
+  }
+
+  #takeSearchers(): readonly Searcher[] {
+    this.#warmUp = 'over';
+    return (this.#searchers ??= this.#options.spawnSearchers());
   }
 
   #stopSearchers(): void {

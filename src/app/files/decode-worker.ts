@@ -1,5 +1,6 @@
 import { decodeFile } from '../../projection/files/decode-file.ts';
 import { loadCodecs } from '../../runtime/compression/load-codecs.ts';
+import { connectToParent } from '../../downloads/connect-to-parent.ts';
 
 /** The part of a file that the decode Worker turns into a `DecodedFile`. */
 export interface DecodeRequest {
@@ -9,6 +10,7 @@ export interface DecodeRequest {
   readonly origin: number;
 }
 
+connectToParent();
 const codecs = loadCodecs();
 
 self.onmessage = (event: MessageEvent) => {

@@ -2,6 +2,7 @@ import { loadCodecs } from '../../runtime/compression/load-codecs.ts';
 import { traceRun } from '../../runtime/in-process/run-trace.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import { errorMessage } from '../../engine/kernel/error-message.ts';
+import { connectToParent } from '../../downloads/connect-to-parent.ts';
 
 /** A message from the trace Worker, which replays one run and streams its trace until the page terminates it. */
 export type FromTraceWorker =
@@ -11,6 +12,7 @@ export type FromTraceWorker =
 
 const post = (message: FromTraceWorker): void => self.postMessage(message);
 
+connectToParent();
 self.onmessage = (event: MessageEvent) => {
   const run = event.data as SharedRun;
   void loadCodecs()

@@ -5,11 +5,16 @@ import { parseFailure, type Parsed, type ParseFailure } from '../../scenario/for
 import { serviceClient, type ServiceClient } from '../workers/service-client.ts';
 import type { LessonService } from './lesson-service.ts';
 import { errorMessage } from '../../engine/kernel/error-message.ts';
+import { RetriedWorker } from '../../downloads/retried-worker.ts';
 
 export type LessonWorker = ServiceClient<LessonService>;
 
 export function newLessonWorker(): LessonWorker {
-  return serviceClient(new Worker(new URL('./lesson-worker.ts', import.meta.url), { type: 'module', name: 'lesson' }));
+  return serviceClient(
+    new RetriedWorker(
+      () => new Worker(new URL('./lesson-worker.ts', import.meta.url), { type: 'module', name: 'lesson' }),
+    ),
+  );
 }
 
 /** Runs some work with a Worker of its own. Once `signal` is aborted, the promise never settles. */

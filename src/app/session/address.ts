@@ -2,6 +2,7 @@ import type { BrowserEnvironment } from './live-session.ts';
 import { ATTACH_FRAGMENT } from '../../runtime/api/control.ts';
 import type { RunId } from '../../runtime/storage/runs-contract.ts';
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
+import { download } from '../../downloads/download.ts';
 
 export type Address = Pick<BrowserEnvironment, 'runId' | 'clearLink' | 'pushAddress' | 'fillAddress' | 'rememberRun'>;
 
@@ -45,7 +46,7 @@ export function browserAddress(window: Window): Address {
   const showLink = (run: SharedRun): void => {
     latest = run;
     // The link encoder is loaded lazily. A run that is too large for a link keeps the plain address.
-    import('../../scenario/links/link.ts').then(({ encodeLink }) => {
+    download(() => import('../../scenario/links/link.ts')).then(({ encodeLink }) => {
       const encoded = encodeLink(run);
       if (encoded.ok && latest === run) replace(history.state, encoded.link);
     }, reportError);

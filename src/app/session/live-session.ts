@@ -30,6 +30,8 @@ import { builtInForMode } from '../../scenario/built-in/built-in.ts';
 export interface BrowserEnvironment {
   /** True in an embedded story, which has no Continue button. */
   readonly playsThroughCaptions?: boolean;
+  /** True when embedded. The machines then run inside the run Worker, which takes less time to start and less memory. */
+  readonly sharesWorker?: boolean;
   /** False when embedded. The run then stays in memory and no persisted run is resumed. */
   readonly persistsRuns: boolean;
   /** Whether the previous page crashed. Its run then opens paused, so that it cannot crash this one too. */
@@ -111,13 +113,14 @@ export function liveSession(browser: BrowserEnvironment): Session {
         isOpen = true;
         showInAddress(environment, message);
         listener?.opened(toSessionStatus(message.status), verifyLink(linked, choice, message));
-        if (message.viewedUs !== null) time.timeTravel.seekTo(message.viewedUs);
-        return catalog.fill();
+        return message.viewedUs === null ? undefined : time.timeTravel.seekTo(message.viewedUs);
       case 'stored':
         return environment.rememberRun(message.runId);
       case 'story':
         return listener?.story(message.story);
       case 'status':
+        // The other scenarios would compete with the machines for the network.
+        if (message.status.host === 'workers' && lastStatus?.host !== 'workers') catalog.fill();
         return listener?.status(toSessionStatus(message.status));
       case 'branches':
         return time.branches(message.status);
@@ -150,6 +153,7 @@ export function liveSession(browser: BrowserEnvironment): Session {
       inMemory,
       lockGraceMs: heldLock(environment, lastStatus) ? OWN_LOCK_GRACE_MS : undefined,
       playsThroughCaptions: environment.playsThroughCaptions === true,
+      sharesWorker: environment.sharesWorker === true,
     });
     time.timeTravel.forget();
     frames.wake();

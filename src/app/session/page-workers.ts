@@ -1,9 +1,10 @@
 import type { ToHistoryWorker } from '../../runtime/api/messages.ts';
 import { crashMessageOf } from '../../runtime/workers/worker-port.ts';
+import { RetriedWorker, type WorkerHandle } from '../../downloads/retried-worker.ts';
 
 /** The run Worker and the page's ends of the two channels to the history Worker. */
 export interface RunWorkers {
-  readonly run: Worker;
+  readonly run: WorkerHandle;
   readonly conductor: MessagePort;
   readonly view: MessagePort;
 }
@@ -19,30 +20,30 @@ const IDLE_TIMEOUT_MS = 300;
 
 /** Creates a new run Worker for each run but reuses the history Worker, whose compiled engine replays twice as fast. */
 export function pageWorkers(
-  spawnRun: () => Worker = spawnRunWorker,
-  spawnHistory: () => Worker = spawnHistoryWorker,
+  spawnRun: () => WorkerHandle = spawnRunWorker,
+  spawnHistory: () => WorkerHandle = spawnHistoryWorker,
 ): PageWorkers {
-  let history: Worker | null = null;
+  let history: WorkerHandle | null = null;
   /** Reports a crash to the run that the history Worker serves, if any. */
   let died: ((message: string) => void) | null = null;
   let waiting: ReturnType<typeof setTimeout> | undefined;
   let probeCount = 0;
-  const newHistory = (): Worker => {
+  const newHistory = (): WorkerHandle => {
     history?.terminate();
     const worker = spawnHistory();
-    worker.addEventListener('error', (event) => {
+    worker.onerror = (event) => {
       if (history !== worker) return;
       history = null;
       worker.terminate();
       const message = crashMessageOf(event);
       died?.(message);
-    });
+    };
     history = worker;
     return worker;
   };
   const take = (historyDied: (message: string) => void): RunWorkers => {
     const [conductor, view] = [new MessageChannel(), new MessageChannel()];
-    const serve = (worker: Worker): void => {
+    const serve = (worker: WorkerHandle): void => {
       clearTimeout(waiting);
       worker.onmessage = null;
       died = historyDied;
@@ -70,16 +71,19 @@ export function pageWorkers(
   return { take };
 }
 
-export function spawnRunWorker(): Worker {
-  return new Worker(new URL('../../runtime/run-worker/run-worker.ts', import.meta.url), {
-    type: 'module',
-    name: 'run',
-  });
+export function spawnRunWorker(): WorkerHandle {
+  return new RetriedWorker(
+    () =>
+      new Worker(new URL('../../runtime/run-worker/run-worker.ts', import.meta.url), { type: 'module', name: 'run' }),
+  );
 }
 
-export function spawnHistoryWorker(): Worker {
-  return new Worker(new URL('../../runtime/history-worker/history-worker.ts', import.meta.url), {
-    type: 'module',
-    name: 'history',
-  });
+export function spawnHistoryWorker(): WorkerHandle {
+  return new RetriedWorker(
+    () =>
+      new Worker(new URL('../../runtime/history-worker/history-worker.ts', import.meta.url), {
+        type: 'module',
+        name: 'history',
+      }),
+  );
 }

@@ -9,6 +9,7 @@ import { newRequests } from './requests.ts';
 import { RunUnavailableError, type UnavailableReason } from './run-unavailable.ts';
 import type { PastPosition } from './time-travel-controller.ts';
 import type { RecentRunsAction, RecentRun } from '../../runtime/api/recent-runs.ts';
+import type { WorkerHandle } from '../../downloads/retried-worker.ts';
 
 type ResponseKind = 'commandDone' | 'shared' | 'recentRuns' | 'closed';
 
@@ -20,7 +21,7 @@ export interface RunChannelOptions {
 /** The page's end of the channel to the run Worker. */
 export interface RunChannel {
   /** Closes the previous run's Worker and opens a run in the new one. */
-  readonly open: (worker: Worker, message: Extract<ToRunWorker, { type: 'open' }>) => void;
+  readonly open: (worker: WorkerHandle, message: Extract<ToRunWorker, { type: 'open' }>) => void;
   /** Reports that the next run has no Worker, and fails pending requests. */
   readonly refuse: () => void;
   readonly post: (message: ToRunWorker) => void;
@@ -38,7 +39,7 @@ export function runChannel({ onMessage: notify, died }: RunChannelOptions, mount
   const commands = newRequests<CommandOutcome>();
   const shares = newRequests<SharedRun | UnavailableReason>();
   const runLists = newRequests<readonly RecentRun[] | null>();
-  let worker: Worker | null = null;
+  let worker: WorkerHandle | null = null;
   let isOpen = false;
   let gone: UnavailableReason | null = null;
   const waiting: (() => void)[] = [];

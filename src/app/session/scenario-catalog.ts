@@ -4,6 +4,7 @@ import { defaultCluster } from '../../scenario/built-in/default-cluster.ts';
 import type { ScenarioTitle } from '../../runtime/api/session.ts';
 import type { Level } from '../../scenario/links/view-state.ts';
 import { inEachLanguage } from '../../engine/kernel/language.ts';
+import { download } from '../../downloads/download.ts';
 
 /** The built-in scenarios. The default one is available immediately and the rest are loaded lazily. */
 export interface ScenarioCatalog {
@@ -40,7 +41,7 @@ export function createScenarioCatalog(load: () => Promise<readonly Scenario[]>, 
       const found = find(name);
       if (found !== undefined) return taken(found);
       try {
-        await fetch();
+        await download(fetch);
         const scenario = find(name) ?? (await own());
         if (requestNumber === requestCount) taken(scenario);
       } catch (error) {

@@ -1,5 +1,6 @@
 import { crashMessageOf } from '../../runtime/workers/worker-port.ts';
 import type { CallResponse, Service } from './serve-calls.ts';
+import type { WorkerHandle } from '../../downloads/retried-worker.ts';
 
 /** A Worker that handles calls in order. A call never settles once the Worker is terminated. */
 export interface ServiceClient<T extends Service<T>> {
@@ -15,7 +16,7 @@ export function workerCountFor(cores: number): number {
   return Math.min(MAX_WORKERS, cores > 2 ? cores - 1 : Math.max(1, cores));
 }
 
-export function serviceClient<T extends Service<T>>(worker: Worker): ServiceClient<T> {
+export function serviceClient<T extends Service<T>>(worker: WorkerHandle): ServiceClient<T> {
   const waiting: ((response: CallResponse) => void)[] = [];
   let crash: CallResponse | null = null;
   worker.onmessage = ({ data }: MessageEvent<CallResponse>) => waiting.shift()?.(data);

@@ -67,6 +67,8 @@ export type ToRunWorker =
       readonly lockGraceMs?: number | undefined;
       /** An embedded story has no Continue button, so it does not pause at a caption. */
       readonly playsThroughCaptions?: boolean;
+      /** Whether the machines run inside the run Worker, even if the run has no hardware. */
+      readonly sharesWorker?: boolean;
     }
   | { readonly type: 'historyDied'; readonly message: string }
   | { readonly type: 'frame'; readonly wallMs: number }

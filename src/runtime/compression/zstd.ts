@@ -1,5 +1,6 @@
 import { required } from '../../engine/kernel/assert.ts';
 import { hasAllowedWindows } from './zstd-windows.ts';
+import { download } from '../../downloads/download.ts';
 
 /** The frame magic number in little-endian order. */
 const MAGIC = [0x28, 0xb5, 0x2f, 0xfd] as const;
@@ -35,7 +36,7 @@ interface Library {
 let library: Library | undefined;
 
 export async function loadZstd(): Promise<void> {
-  const { Zstd } = await import('@hpcc-js/wasm-zstd');
+  const { Zstd } = await download(() => import('@hpcc-js/wasm-zstd'));
   library = (await Zstd.load()) as unknown as Library;
 }
 

@@ -1,5 +1,6 @@
 import type { ToHistoryWorker } from '../api/messages.ts';
 import { serveHistoryWorker } from './serve-history-worker.ts';
+import { connectToParent } from '../../downloads/connect-to-parent.ts';
 
 /** The entry point of the history Worker. */
 const take = serveHistoryWorker({
@@ -7,4 +8,5 @@ const take = serveHistoryWorker({
   die: (error) => reportError(error),
 });
 
+connectToParent();
 self.onmessage = (event: MessageEvent) => take(event.data as ToHistoryWorker);

@@ -54,8 +54,8 @@ export function serveHistoryWorker({ answer, die }: HistoryScope): (message: ToH
 }
 
 function neededByRun(message: ToHistory): LazyCode<unknown>[] {
-  // Preload the panels once the run plays, so that they do not depend on the network later. A failure shows at their first use.
-  if (message.type === 'advance' && !PANELS.isLoaded()) void Promise.allSettled([PANELS.load()]);
+  // Preload the panels once the run plays, so that they do not depend on the network later.
+  if (message.type === 'advance') PANELS.preload();
   if (message.type === 'advance' || message.type === 'mark') return [];
   const usesZooKeeper = message.type === 'open' && message.scenario.cluster.mode === 'zookeeper';
   const hasHardware = message.type === 'open' && message.scenario.cluster.hardware !== undefined;

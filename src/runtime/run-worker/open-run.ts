@@ -57,7 +57,7 @@ export async function openRun(
   if (events.closed.aborted) await retained.store?.close();
   events.closed.throwIfAborted();
   const { plan } = retained;
-  const isShared = sharesWorker(plan.request);
+  const isShared = sharesWorker(message, plan.request);
   /** The latest move of the disks, if any. */
   let moving: Promise<void> | null = null;
   const persistence = new RunPersistence(retained, () => {
@@ -102,11 +102,11 @@ export async function openRun(
 }
 
 /**
- * Returns whether the machines run inside the run Worker instead of in one Worker each. A run with hardware has about a
- * thousand windows in a second, and the messages for them would cost more than their steps.
+ * Returns whether the machines run inside the run Worker instead of in one Worker each. An embed asks for that. A run
+ * with hardware has about a thousand windows in a second, and the messages for them would cost more than their steps.
  */
-function sharesWorker({ scenario }: RunRequest): boolean {
-  return scenario.cluster.hardware !== undefined;
+function sharesWorker(message: OpenMessage, { scenario }: RunRequest): boolean {
+  return message.sharesWorker === true || scenario.cluster.hardware !== undefined;
 }
 
 interface Boot {

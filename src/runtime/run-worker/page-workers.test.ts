@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { pageWorkers } from '../../app/session/page-workers.ts';
 
-class IdleWorker extends EventTarget {
+class IdleWorker {
+  onerror: ((event: Event) => void) | null = null;
   onmessage: ((event: { data: number }) => void) | null = null;
   readonly notifications: object[] = [];
   hasEnded = false;
@@ -20,7 +21,7 @@ class IdleWorker extends EventTarget {
   }
 
   die(message: string): void {
-    this.dispatchEvent(Object.assign(new Event('error'), { message }));
+    this.onerror?.(Object.assign(new Event('error'), { message }));
   }
 }
 

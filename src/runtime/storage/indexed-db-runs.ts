@@ -6,7 +6,6 @@ import { openDatabase, type WatchedDatabase } from './open-database.ts';
 import {
   FIRST_BRANCH,
   INITIAL_OPEN_BRANCH,
-  RUNS_DATABASE,
   assertConsecutiveIds,
   type BranchInfo,
   type BranchOfRun,
@@ -20,6 +19,7 @@ import {
   type StoredRun,
 } from './runs-contract.ts';
 import { SerialQueue } from './serial-queue.ts';
+import { RUNS_DATABASE } from '../api/runs-database.ts';
 
 const SCHEMA_VERSION = 1;
 

@@ -1,10 +1,13 @@
 import { required } from '../../engine/kernel/assert.ts';
 import type { Port } from './messages.ts';
-import { NOT_STARTED } from './not-started.ts';
+import { download } from '../../downloads/download.ts';
 
 /** Code that a Worker downloads when it first needs it. */
 export interface LazyCode<Code> {
+  /** Loads the code, and offers Retry if that fails. */
   readonly load: () => Promise<Code>;
+  /** Tries once to load the code before it is needed. A failure shows only if `load` fails too. */
+  readonly preload: () => void;
   readonly isLoaded: () => boolean;
   /** Returns the code, which must have been loaded. */
   readonly get: () => Code;
@@ -13,14 +16,11 @@ export interface LazyCode<Code> {
 export function lazyCode<Code>(importCode: () => Promise<Code>): LazyCode<Code> {
   let code: Code | undefined;
   let loading: Promise<Code> | undefined;
+  let preloading: Promise<unknown> | undefined;
+  const fetchCode = async (): Promise<Code> => (code = await importCode());
   return {
-    load: () =>
-      (loading ??= importCode().then(
-        (loaded) => (code = loaded),
-        (cause: unknown) => {
-          throw new Error(NOT_STARTED, { cause });
-        },
-      )),
+    load: () => (loading ??= download(fetchCode)),
+    preload: () => void (preloading ??= Promise.allSettled([fetchCode()])),
     isLoaded: () => code !== undefined,
     get: () => required(code, 'code to be loaded before its use'),
   };

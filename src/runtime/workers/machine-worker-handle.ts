@@ -6,6 +6,7 @@ import type { RunnerCheckpoint } from '../../engine/machine/runner.ts';
 import type { StorageFailure } from '../storage/contract.ts';
 import type { PoweredOffMachine, FromMachine, MachineStorage, PacketBundle, Port, ToMachine } from './messages.ts';
 import { needsDevice } from './needs-device.ts';
+import { download } from '../../downloads/download.ts';
 
 /** The parameters that every machine receives at boot. */
 export interface BootParams {
@@ -148,7 +149,7 @@ export class MachineWorkerHandle {
   private async releaseWorker(poweredOff: PoweredOffMachine, params: BootParams): Promise<void> {
     this.port.close();
     // Imported lazily, because nothing else in this Worker needs the engine.
-    const { servePoweredOff: serveWithoutPower } = await import('./serve-powered-off.ts');
+    const { servePoweredOff: serveWithoutPower } = await download(() => import('./serve-powered-off.ts'));
     this.port = this.connect(serveWithoutPower());
     const booted = await this.ask({
       type: 'boot',

@@ -21,16 +21,22 @@ import { DeleteRecordsDialog, TopicSettingsDialog } from '../dialogs/TopicSettin
 import { RecentRunsDialog } from '../dialogs/RecentRunsDialog.tsx';
 import { NewClusterDialog } from '../dialogs/NewClusterDialog.tsx';
 import { HandInDialog, LearnersDialog, ShareDraft, ShareLesson, TeachingDialog } from '../teaching/lazy-chunks.ts';
+import { download } from '../../downloads/download.ts';
 
 const GifDialog = lazyComponent(async () => (await import('../gif/GifDialog.tsx')).GifDialog);
-const GlossaryDialog = lazy(async () => ({ default: (await import('../glossary/GlossaryDialog.tsx')).GlossaryDialog }));
+const GlossaryDialog = lazy(async () => ({
+  default: (await download(() => import('../glossary/GlossaryDialog.tsx'))).GlossaryDialog,
+}));
 /** The palette also searches the actions' English names. */
 const PaletteDialog = lazy(async () => {
-  const [{ PaletteDialog: Part }] = await Promise.all([import('../palette/PaletteDialog.tsx'), loadStrings('en')]);
+  const [{ PaletteDialog: Part }] = await Promise.all([
+    download(() => import('../palette/PaletteDialog.tsx')),
+    loadStrings('en'),
+  ]);
   return { default: Part };
 });
 const ShortcutsDialog = lazy(async () => ({
-  default: (await import('../shortcuts/ShortcutsDialog.tsx')).ShortcutsDialog,
+  default: (await download(() => import('../shortcuts/ShortcutsDialog.tsx'))).ShortcutsDialog,
 }));
 
 export function Dialogs() {

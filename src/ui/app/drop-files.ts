@@ -1,12 +1,13 @@
 import { useEffect, useRef } from 'react';
 import { usePage, useStrings } from '../context/playground-context.tsx';
+import { download } from '../../downloads/download.ts';
 
 /** Opens files that are dropped anywhere on the page. */
 export function useDropFiles(): void {
   const { playground } = usePage();
   const strings = useStrings();
   const open = async (files: readonly File[]): Promise<void> =>
-    (await import('../panels/files/open-dropped-file.ts')).openDroppedFiles(files, playground, strings);
+    (await download(() => import('../panels/files/open-dropped-file.ts'))).openDroppedFiles(files, playground, strings);
   const latest = useRef(open);
   useEffect(() => {
     latest.current = open;

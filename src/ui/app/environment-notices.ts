@@ -2,6 +2,7 @@ import type { Playground } from '../../app/playground.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { showNotice } from '../components/notices.ts';
 import { stringsOf } from '../i18n/dictionary.ts';
+import { download } from '../../downloads/download.ts';
 
 /** A shorter absence does not warrant a notice. */
 const LONG_HIDDEN_MS = 3000;
@@ -35,7 +36,7 @@ export function watchEnvironment({ store }: Pick<Playground, 'store'>): () => vo
     const { linkVerification, preferences } = store.getState();
     const content = linkVerification?.content ?? null;
     if (content === null) return;
-    import('./config-notice.ts')
+    download(() => import('./config-notice.ts'))
       .then(({ showConfigNotice }) => showConfigNotice(content, preferences.language))
       .catch(reportError);
   };

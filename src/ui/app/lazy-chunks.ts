@@ -1,4 +1,4 @@
-import { loadStrings } from '../i18n/dictionary.ts';
+import { preloadStrings } from '../i18n/dictionary.ts';
 import { CourseMap } from '../course/lazy-chunks.ts';
 import { LessonPanel, WriteLesson } from '../lessons/lazy-chunks.ts';
 import * as contents from '../panels/inspector/lazy-contents.ts';
@@ -36,8 +36,8 @@ const PRELOAD_ORDER = [
 /** Preloads the lazy chunks one at a time, each after `rest` resolves. */
 export async function preloadChunks(rest: () => Promise<void> = () => Promise.resolve()): Promise<void> {
   for (const load of [
-    ...PRELOAD_ORDER.map((part) => part.load),
-    ...LANGUAGES.map((language) => () => loadStrings(language)),
+    ...PRELOAD_ORDER.map((part) => part.preload),
+    ...LANGUAGES.map((language) => () => preloadStrings(language)),
   ]) {
     await rest();
     await load();

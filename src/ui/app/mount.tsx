@@ -41,8 +41,8 @@ export function mountPage(
     if (before.status?.storage === 'indexeddb' && state.status?.storage === 'memory') saveMemoryNote(state.view.nowUs);
   });
   let unsubscribePrint: (() => void) | null = null;
-  const unsubscribeStart = playground.store.subscribe(({ phase }) => {
-    if (phase === 'loading') return;
+  const unsubscribeStart = playground.store.subscribe(({ status }) => {
+    if (status === null || status.host === 'in-process') return;
     unsubscribeStart();
     // If the module cannot be loaded, the page prints as it is.
     import('../picture/print-sheet.ts').then(

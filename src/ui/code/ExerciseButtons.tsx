@@ -9,6 +9,7 @@ import { saveFile } from '../interactions/save-file.ts';
 import { useChosenPath } from '../lessons/chosen-path.ts';
 import { startCourseLesson } from '../lessons/start-lesson.ts';
 import { useExercise, useExerciseState } from './use-exercise.ts';
+import { download } from '../../downloads/download.ts';
 
 export function HintButton() {
   const strings = usePanelStrings().code;
@@ -25,8 +26,8 @@ export function HintButton() {
 export function DownloadButton() {
   const strings = usePanelStrings().code;
   const session = useExercise();
-  const download = async (): Promise<void> => {
-    const { javaProjectZip } = await import('../../kafka-tools/java-project/java-project.ts');
+  const saveProject = async (): Promise<void> => {
+    const { javaProjectZip } = await download(() => import('../../kafka-tools/java-project/java-project.ts'));
     const { lesson, exercise, run, state } = session;
     const orders = run.scenario.commands.flatMap(({ command }) =>
       command.type === 'produce' && typeof command.value === 'string' ? [command.value] : [],
@@ -37,7 +38,7 @@ export function DownloadButton() {
   };
   const report = (error: unknown): void => showNotice({ kind: 'refused', text: strings.downloadFailed(String(error)) });
   return (
-    <button type="button" className="btn ghost code-download" onClick={() => void download().catch(report)}>
+    <button type="button" className="btn ghost code-download" onClick={() => void saveProject().catch(report)}>
       <Icon name="save" size={14} />
       {strings.download}
     </button>

@@ -5,6 +5,7 @@ import { setUiState } from '../../app/store/playground-store.ts';
 import { showNotice } from './notices.ts';
 import type { Dictionary } from '../i18n/en.ts';
 import { teachingDialogFor } from '../../app/files/teaching-files.ts';
+import { download } from '../../downloads/download.ts';
 
 /** Opens the import dialog with these files, or adds them to it. A scenario, link or recording replaces its contents. */
 export async function addImportFiles(
@@ -25,7 +26,7 @@ export async function addImportFiles(
   const [first] = added;
   if (first === undefined) return;
   if (added.length > 1 && added.some(({ text }) => teachingDialogFor(text) === 'teaching')) {
-    const { joinResultFiles } = await import('../../lessons/results/find-results.ts');
+    const { joinResultFiles } = await download(() => import('../../lessons/results/find-results.ts'));
     return setUiState(store, { menu: null, dialog: 'teaching', given: joinResultFiles(added), givenFiles: [] });
   }
   const teachingDialog = added.length === 1 ? teachingDialogFor(first.text) : null;

@@ -1,4 +1,5 @@
 import { setUiState, type PlaygroundStore } from '../../app/store/playground-store.ts';
+import { download } from '../../downloads/download.ts';
 
 /** The value is plain text, because a later version reads it. */
 const KEY = 'highwater.textAcrossUpdate';
@@ -13,7 +14,7 @@ export async function openTextFromUpdate(store: PlaygroundStore): Promise<void> 
   const given = withSessionStorage((storage) => storage.getItem(KEY));
   if (given === null) return;
   sessionStorage.removeItem(KEY);
-  const { teachingDialogFor } = await import('../../app/files/teaching-files.ts');
+  const { teachingDialogFor } = await download(() => import('../../app/files/teaching-files.ts'));
   setUiState(store, { dialog: teachingDialogFor(given) ?? 'open', given });
 }
 

@@ -38,11 +38,7 @@ export function StringsProvider({ children }: { readonly children: ReactNode }) 
   const language = usePlayground((state) => state.preferences.language);
   const [, setArrived] = useState<Language | null>(null);
   useEffect(() => {
-    loadStrings(language).then(
-      () => setArrived(language),
-      // If loading fails, the page keeps its current language.
-      () => undefined,
-    );
+    loadStrings(language).then(() => setArrived(language), reportError);
   }, [language]);
   const strings = stringsOf(language);
   if (strings === null) return null;

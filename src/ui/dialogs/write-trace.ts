@@ -1,5 +1,6 @@
 import type { SharedRun } from '../../scenario/links/shared-run.ts';
 import type { FromTraceWorker } from '../../app/files/trace-worker.ts';
+import { RetriedWorker } from '../../downloads/retried-worker.ts';
 
 /** A trace export in progress. */
 export interface TraceExportJob {
@@ -9,10 +10,9 @@ export interface TraceExportJob {
 
 /** Replays the run in a Worker and collects its trace as JSON Lines. `onProgress` receives the virtual time reached. */
 export function writeTrace(run: SharedRun, onProgress: (atUs: number) => void): TraceExportJob {
-  const worker = new Worker(new URL('../../app/files/trace-worker.ts', import.meta.url), {
-    type: 'module',
-    name: 'trace',
-  });
+  const worker = new RetriedWorker(
+    () => new Worker(new URL('../../app/files/trace-worker.ts', import.meta.url), { type: 'module', name: 'trace' }),
+  );
   const parts: string[] = [];
   const whole = new Promise<Blob>((resolve, reject) => {
     worker.onmessage = (event: MessageEvent) => {

@@ -19,6 +19,7 @@ import { loadPageRules } from './page-rules.ts';
 import { recordFrames, type FrameRenderer } from './record-frames.ts';
 import type { GifSource } from './gif-source.ts';
 import { scriptedMessageAt, type TimeRange } from './story.ts';
+import { RetriedWorker } from '../../downloads/retried-worker.ts';
 
 /** Each report repaints the dialog, which takes time from the export. */
 const FRAMES_PER_REPORT = 5;
@@ -67,7 +68,7 @@ export async function exportGif(request: GifRequest, { signal, onProgress }: Gif
   store.subscribe(({ failure }) => (failure === null ? undefined : stop(new Error(failure.message))));
   const scene = mountOffscreen(copy, <GifScene view={view} captions={captions} />, stop);
   const writer = serviceClient<GifWriter>(
-    new Worker(new URL('./gif-worker.ts', import.meta.url), { type: 'module', name: 'gif' }),
+    new RetriedWorker(() => new Worker(new URL('./gif-worker.ts', import.meta.url), { type: 'module', name: 'gif' })),
   );
   const canvas = document.createElement('canvas');
   const record = async (): Promise<ExportedGif> => {

@@ -2,6 +2,7 @@ import type { Dictionary } from './en.ts';
 import type { PanelDictionary, PanelStrings } from './panel-strings-en.ts';
 import { catalog, languageOfTag, type Language } from '../../engine/kernel/language.ts';
 import { required } from '../../engine/kernel/assert.ts';
+import { download } from '../../downloads/download.ts';
 
 const LOADERS = catalog({
   en: {
@@ -19,7 +20,12 @@ const panelStrings = new Map<Language, PanelDictionary>();
 let needsPanels = false;
 
 /** Loads a language's dictionary, and its panel strings too once a lazy component needs them. */
-export async function loadStrings(language: Language): Promise<Dictionary> {
+export function loadStrings(language: Language): Promise<Dictionary> {
+  return download(() => preloadStrings(language));
+}
+
+/** Does the same as `loadStrings`, but rejects instead of offering Retry. */
+export async function preloadStrings(language: Language): Promise<Dictionary> {
   const { page, panels } = LOADERS[language];
   const strings = await page();
   if (needsPanels && !panelStrings.has(language)) panelStrings.set(language, { ...strings, ...(await panels()) });
@@ -30,7 +36,7 @@ export async function loadStrings(language: Language): Promise<Dictionary> {
 /** Loads the strings of the lazy components, for every language that is loaded now or later. */
 export async function loadPanelStrings(): Promise<void> {
   needsPanels = true;
-  await Promise.all([...pageStrings.keys()].map(loadStrings));
+  await Promise.all([...pageStrings.keys()].map(preloadStrings));
 }
 
 /** Returns a language's dictionary. Until it has loaded, returns another language's, or null if there is none. */

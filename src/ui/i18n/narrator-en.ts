@@ -22,7 +22,6 @@ export const narratorEn = {
     detail: 'A working model of a Kafka cluster runs in this tab. Send a message, then kill the leader.',
   },
   startCourse: 'Start the course',
-  courseFailed: 'The course could not be loaded. Check your connection and try again.',
   electPreferred: 'Run preferred leader election',
   electAllPreferred: 'Elect preferred leaders',
   experiments: {

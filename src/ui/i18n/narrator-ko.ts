@@ -23,7 +23,6 @@ export const narratorKo: Dictionary['narrator'] = {
     detail: '이 탭에서 카프카 클러스터 모델이 실행 중입니다. 메시지를 보낸 다음 리더를 강제 종료해 보세요.',
   },
   startCourse: '코스 시작',
-  courseFailed: '코스를 불러오지 못했습니다. 연결을 확인하고 다시 시도하세요.',
   electPreferred: '선호 리더 선출 실행',
   electAllPreferred: '선호 리더 모두 선출',
   experiments: {

@@ -1,6 +1,7 @@
+import { PHONE_QUERY } from './phone-query.ts';
 import { useMedia } from './use-media.ts';
 
-/** Returns whether the page has its phone layout. The style sheets use the same query. */
+/** Returns whether the page has its phone layout. */
 export function useIsPhone(): boolean {
-  return useMedia('(max-width: 899px), (max-height: 559px)');
+  return useMedia(PHONE_QUERY);
 }

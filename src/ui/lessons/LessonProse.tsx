@@ -6,6 +6,7 @@ import { Prose } from '../glossary/Prose.tsx';
 import { copyText } from '../interactions/copy-text.ts';
 import { useLessons } from './use-lesson.ts';
 import { currentPhase } from '../../lessons/open-lesson.ts';
+import { download } from '../../downloads/download.ts';
 
 const COMMAND = /`((?:kafka-|zookeeper-shell|kcat)[^`\n]*)`/;
 
@@ -21,7 +22,7 @@ export function CommandLine({ line }: { readonly line: string }) {
   const strings = useStrings().lessons.command;
   const isSolved = useLessons(({ open }) => open !== null && currentPhase(open) === 'after');
   const run = async (): Promise<void> => {
-    const { terminalOf } = await import('../../app/terminal/terminal.ts');
+    const { terminalOf } = await download(() => import('../../app/terminal/terminal.ts'));
     setUiState(playground.store, { isTerminalOpen: true });
     terminalOf(playground).run(line);
     // A solved lesson is paused, and a tool gets its response only while time passes.

@@ -1,6 +1,6 @@
-import { showNotice } from '../components/notices.ts';
-import { usePage, useStrings } from '../context/playground-context.tsx';
+import { usePage } from '../context/playground-context.tsx';
 import { lazyComponent } from '../components/lazy-component.tsx';
+import { download } from '../../downloads/download.ts';
 
 /** The lesson components are lazy chunks. */
 export const LessonPanel = lazyComponent(async () => (await import('./LessonPanel.tsx')).LessonPanel);
@@ -9,10 +9,6 @@ export const WriteLesson = lazyComponent(async () => (await import('./WriteLesso
 /** Returns a function that loads the course and opens its first lesson. */
 export function useStartCourse(): () => void {
   const { playground } = usePage();
-  const { courseFailed } = useStrings().narrator;
   return () =>
-    void import('./start-course.ts').then(
-      ({ openFirstLesson }) => openFirstLesson(playground),
-      () => showNotice({ kind: 'refused', text: courseFailed }),
-    );
+    void download(() => import('./start-course.ts')).then(({ openFirstLesson }) => openFirstLesson(playground));
 }

@@ -9,6 +9,7 @@ import { hasUnreadable } from '../../lessons/work/work.ts';
 import { ENGINE_VERSION } from '../../scenario/engine-version.ts';
 import type { Parsed } from '../../scenario/format/schema.ts';
 import type { Opening, PreparedLesson } from './prepared-lesson.ts';
+import { download } from '../../downloads/download.ts';
 
 /**
  * Plays a case in a Worker, up to its opening or to the end of the learner's saved attempt. The page's run is an idle
@@ -27,7 +28,7 @@ export async function prepareCase(opening: Opening, alert: AlertName): Promise<P
   try {
     const [snapshot, { beginCase }] = await Promise.all([
       worker.call('openCase', { key, attempt: work.attempt }),
-      import('./open-case.ts'),
+      download(() => import('./open-case.ts')),
     ]);
     const idle = runOfLesson(lesson, seed, {
       format: 1,

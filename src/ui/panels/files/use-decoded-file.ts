@@ -5,6 +5,7 @@ import type { Codecs } from '../../../engine/protocol/compression.ts';
 import { decodeFile } from '../../../projection/files/decode-file.ts';
 import type { DecodedFile } from '../../../projection/files/span.ts';
 import { showNotice } from '../../components/notices.ts';
+import { RetriedWorker } from '../../../downloads/retried-worker.ts';
 
 /**
  * Decodes a part of a file, and returns null until the result is there. A machine's file is decoded at once, because it
@@ -24,10 +25,10 @@ function useDecodeWorker(part: DecodeRequest | null): DecodedFile | null {
   const [result, setResult] = useState<{ readonly part: DecodeRequest; readonly file: DecodedFile } | null>(null);
   useEffect(() => {
     if (part === null) return undefined;
-    const worker = new Worker(new URL('../../../app/files/decode-worker.ts', import.meta.url), {
-      type: 'module',
-      name: 'decode',
-    });
+    const worker = new RetriedWorker(
+      () =>
+        new Worker(new URL('../../../app/files/decode-worker.ts', import.meta.url), { type: 'module', name: 'decode' }),
+    );
     worker.onmessage = (event: MessageEvent) => {
       worker.terminate();
       setResult({ part, file: event.data as DecodedFile });

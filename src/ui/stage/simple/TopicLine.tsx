@@ -6,6 +6,7 @@ import { below, LessonMarks } from '../shared/CardParts.tsx';
 import { Icon } from '../../components/Icon.tsx';
 import { quorumStatusOf } from '../../i18n/quorum-status.ts';
 import { useGuard, actionOfDialog } from '../../components/use-guard.ts';
+import { download } from '../../../downloads/download.ts';
 
 const ADD_LABELS = {
   createTopic: 'topic',
@@ -42,7 +43,11 @@ export function TopicLine({
           {...guard(actionOfDialog(dialog))}
           onClick={() => {
             if (dialog !== 'addBroker') setUiState(playground.store, { dialog });
-            else import('../../menus/additions.ts').then(({ addBroker }) => addBroker(playground), reportError);
+            else
+              download(() => import('../../menus/additions.ts')).then(
+                ({ addBroker }) => addBroker(playground),
+                reportError,
+              );
           }}
         >
           <Icon name="plus" size={12} />
