@@ -13,6 +13,7 @@ import {
 import type { LogMessage } from './log-view.ts';
 import { isUnexpected } from '../unexpected-errors.ts';
 import { doubleText } from '../../engine/configs/config-def.ts';
+import { isDeletedDir, PARTITION_METADATA, parseLogDirName } from '../../engine/log/file-names.ts';
 
 interface OnReplica {
   readonly brokerId: number;
@@ -22,11 +23,15 @@ interface OnReplica {
 
 const LIFECYCLE = `${KAFKA}.server.BrokerLifecycleManager`;
 const DISK_ERRORS = { EIO: 'Input/output error', ENOSPC: 'No space left on device' } as const;
-const DELETION_REASONS = {
-  logStartOffset: 'log start offset',
-  'retention.bytes': 'retention size',
-  'retention.ms': 'log retention time',
-} as const;
+const RETENTION_LIMITS = { 'retention.bytes': 'size', 'retention.ms': 'time' } as const;
+/** The rejections of an ISR change that show that the leader's metadata is stale, with Kafka's reason for each. */
+const STALE_LEADER_REASONS: Readonly<Record<string, string>> = {
+  UNKNOWN_TOPIC_OR_PARTITION: "since the controller doesn't know about this topic or partition",
+  UNKNOWN_TOPIC_ID: "since the controller doesn't know about this topic",
+  FENCED_LEADER_EPOCH: 'since the leader epoch is old',
+  INVALID_UPDATE_VERSION: 'because the partition epoch is invalid',
+  INVALID_REQUEST: 'because the request is invalid',
+};
 
 /** Returns the logger of a storage class. Kafka 4 has moved them to another package. */
 function storage({ isKafka4 }: LoggingProcess, name: string): string {
@@ -37,14 +42,47 @@ function ofLog(process: LoggingProcess, name: string, event: OnReplica, text: st
   return info(storage(process, name), `[${name} partition=${partitionName(event)}] ${text}`);
 }
 
-function ofPartition(event: OnReplica, text: string): LogMessage {
-  return info('kafka.cluster.Partition', `[Partition ${partitionName(event)} broker=${event.brokerId}] ${text}`);
+function ofPartition(event: OnReplica, text: string, atLevel = info): LogMessage {
+  return atLevel('kafka.cluster.Partition', `[Partition ${partitionName(event)} broker=${event.brokerId}] ${text}`);
 }
 
 function isrUpdated(
   event: OnReplica & { readonly isr: readonly number[]; readonly partitionEpoch: number },
 ): LogMessage {
   return ofPartition(event, `ISR updated to ${event.isr.join(',')} and version updated to ${event.partitionEpoch}`);
+}
+
+/** Returns the line of Partition.handleAlterPartitionError, or that of Kafka 2.6 for a leader that writes its own ISR. */
+function isrChangeRefused(event: OnReplica & { readonly error: string }, { program }: LoggingProcess): LogMessage {
+  if (program.kind === 'kafka' && program.config.features.isrWriter === 'leader')
+    return ofPartition(event, 'Cached zkVersion not equal to that in zookeeper, skip updating ISR');
+  if (event.error === 'INELIGIBLE_REPLICA' || event.error === 'OPERATION_NOT_ATTEMPTED')
+    return ofPartition(
+      event,
+      `Failed to alter partition since the controller rejected the request with ${event.error}.`,
+    );
+  if (event.error === 'NEW_LEADER_ELECTED')
+    return ofPartition(event, 'This replica got removed from the replica set while completing a reassignment.', debug);
+  const reason = STALE_LEADER_REASONS[event.error];
+  return reason === undefined
+    ? ofPartition(event, `Failed to update ISR due to unexpected ${event.error}. Retrying.`, warn)
+    : ofPartition(event, `Failed to alter partition ${reason}.`, debug);
+}
+
+/**
+ * Returns the message with which Kafka takes a log dir offline. The trace has the path of the failed file but not the
+ * operation, so any failure in a partition's segments is reported as an append.
+ */
+function failedFileMessage(dir: string, path: string): string {
+  const prefix = `${dir.replace(/^\/+/, '')}/`;
+  const file = (path.startsWith(prefix) ? path.slice(prefix.length) : path).replace(/\.tmp$/, '');
+  if (file.endsWith('-checkpoint')) return `Error while writing to checkpoint file ${dir}/${file}`;
+  if (file.endsWith(PARTITION_METADATA)) return `Error while writing partition metadata file ${dir}/${file}`;
+  const [folder = ''] = file.split('/');
+  if (isDeletedDir(folder)) return `Error while deleting dir for ${folder.replace(/\.[^.]+$/, '')} in dir ${dir}`;
+  return parseLogDirName(folder) === null
+    ? `Failed to create or validate data directory ${dir}`
+    : `Error while appending records to ${folder} in dir ${dir}`;
 }
 
 /** Lists changed configs. The trace has already hidden their secret values. */
@@ -107,7 +145,7 @@ export const BROKER_LOG: LogTable = {
   LogDirFailed: ({ dir, error: code, reason }, process) => [
     error(
       `${KAFKA}.storage.internals.log.LogDirFailureChannel`,
-      `Error while writing to a file in dir ${dir}`,
+      code === 'IOException' ? `Error while loading log dir ${dir}` : failedFileMessage(dir, reason),
       `java.io.IOException: ${code === 'IOException' ? reason : DISK_ERRORS[code]}`,
     ),
     warn(storage(process, 'LogManager'), `Stopping serving logs in dir ${dir}`),
@@ -132,13 +170,13 @@ export const BROKER_LOG: LogTable = {
       : [],
   SegmentRolled: (event, process) =>
     ofLog(process, 'LocalLog', event, `Rolled new log segment at offset ${event.baseOffset}`),
-  SegmentsDeleted: (event, process) =>
-    ofLog(
-      process,
-      'UnifiedLog',
-      event,
-      `Deleting segments ${event.baseOffsets.join(',')} due to ${DELETION_REASONS[event.reason]} breach`,
-    ),
+  SegmentsDeleted: ({ reason, baseOffsets, ...event }, process) =>
+    (reason === 'logStartOffset'
+      ? [`Deleting segments due to log start offset ${event.logStartOffset} breach: ${baseOffsets.join(',')}`]
+      : baseOffsets.map(
+          (offset) => `Deleting segment ${offset} due to log retention ${RETENTION_LIMITS[reason]} breach`,
+        )
+    ).map((text) => ofLog(process, 'UnifiedLog', event, text)),
   LogStartOffsetIncremented: (event, process) =>
     ofLog(process, 'UnifiedLog', event, `Incremented log start offset to ${event.logStartOffset}`),
   LogCleaningStarted: (event, process) =>
@@ -154,8 +192,7 @@ export const BROKER_LOG: LogTable = {
           `Shrinking ISR from ${[...isr, ...replicas].join(',')} to ${isr.join(',')}. Out of sync replicas: ${replicas.map((id) => `(brokerId: ${id})`).join(' ')}.`,
         )
       : [],
-  IsrChangeRefused: (event) =>
-    ofPartition(event, `Failed to alter partition since the controller rejected the request with ${event.error}.`),
+  IsrChangeRefused: isrChangeRefused,
   IsrShrunk: isrUpdated,
   IsrExpanded: isrUpdated,
   ReplicaFetchFailed: ({ brokerId, leader, peer, port, wasConnected }) =>
@@ -168,7 +205,7 @@ export const BROKER_LOG: LogTable = {
     ),
   RequestRefused: (event) =>
     isUnexpected(event)
-      ? error(
+      ? (event.error === 'INVALID_PRODUCER_EPOCH' ? info : error)(
           'kafka.server.ReplicaManager',
           `[ReplicaManager broker=${event.brokerId}] Error processing ${event.api === 'Produce' ? 'append' : 'fetch'} operation on partition ${partitionName(event)}`,
           exceptionLine(event),

@@ -3,18 +3,22 @@ import { debug, info, KAFKA, type LogEntry, type LoggingProcess, type LogTable }
 
 const TRANSACTIONS = 'kafka.coordinator.transaction.TransactionCoordinator';
 
-const REBALANCE_REASONS: Readonly<Record<RebalanceReason, (memberId: string, process: LoggingProcess) => string>> = {
-  memberJoined: (id) => `Adding new member ${id}`,
-  memberRejoined: (id) => `Updating metadata for member ${id}`,
-  leaderRejoined: (id) => `Leader ${id} re-joining group`,
-  protocolsChanged: (id) => `Updating metadata for member ${id}`,
-  partitionsRevoked: (id) => `Updating metadata for member ${id}`,
-  memberLeft: (id, { isKafka4 }) =>
-    isKafka4 ? `explicit \`LeaveGroup\` request for (${id}) members` : `Removing member ${id} on LeaveGroup`,
-  sessionExpired: (id) => `removing member ${id} on heartbeat expiration`,
-  syncExpired: (id) => `Removing ${id} on pending sync request expiration`,
+type DescribeReason = (rebalance: { memberId: string; groupId: string }, process: LoggingProcess) => string;
+
+const REBALANCE_REASONS: Readonly<Record<RebalanceReason, DescribeReason>> = {
+  memberJoined: ({ memberId }) => `Adding new member ${memberId}`,
+  memberRejoined: ({ memberId }) => `Updating metadata for member ${memberId}`,
+  leaderRejoined: ({ memberId }) => `Leader ${memberId} re-joining group`,
+  protocolsChanged: ({ memberId }) => `Updating metadata for member ${memberId}`,
+  partitionsRevoked: ({ memberId }) => `Updating metadata for member ${memberId}`,
+  memberLeft: ({ memberId }, { isKafka4 }) =>
+    isKafka4
+      ? `explicit \`LeaveGroup\` request for (${memberId}) members`
+      : `Removing member ${memberId} on LeaveGroup`,
+  sessionExpired: ({ memberId }) => `removing member ${memberId} on heartbeat expiration`,
+  syncExpired: ({ memberId }) => `Removing ${memberId} on pending sync request expiration`,
   assignmentNotStored: () => 'Error when storing group assignment during SyncGroup',
-  overCapacity: () => 'group is over capacity',
+  overCapacity: ({ groupId }, { isKafka4 }) => `Freshly-loaded group ${isKafka4 ? `${groupId} ` : ''}is over capacity`,
 };
 
 function ofGroups<Event extends { readonly brokerId: number }>(
@@ -31,7 +35,7 @@ function ofGroups<Event extends { readonly brokerId: number }>(
 export const COORDINATOR_LOG: LogTable = {
   GroupRebalanceStarted: ofGroups(
     ({ groupId, generationId, reason, memberId }, process) =>
-      `Preparing to rebalance group ${groupId} with old generation ${generationId} (reason: ${REBALANCE_REASONS[reason](memberId, process)}).`,
+      `Preparing to rebalance group ${groupId} with old generation ${generationId} (reason: ${REBALANCE_REASONS[reason]({ memberId, groupId }, process)}).`,
   ),
   GroupMemberRemoved: ofGroups(({ groupId, memberId, reason }) =>
     reason === 'left'
