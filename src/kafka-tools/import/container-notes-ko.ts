@@ -17,11 +17,11 @@ export const containerNotesKo: typeof containerNotesEn = {
   networkMode: (service, mode) =>
     `${service} 서비스에 network_mode: ${mode} 설정이 있어서 주소가 Docker 설치 환경이나 다른 컨테이너에 따라 달라집니다.`,
   internalNetwork: (service) =>
-    `${service} 서비스는 내부 또는 VLAN 네트워크에만 있어서 포트가 게시되지 않을 수 있습니다.`,
+    `${service} 서비스는 내부 또는 VLAN 네트워크에만 있어서 포트가 매핑되지 않을 수 있습니다.`,
   undecidedPort: (service, port) =>
-    `${service} 서비스가 게시하는 ${port} 포트가 localhost의 어느 포트인지는 파일만으로 알 수 없습니다.`,
+    `${service} 서비스가 매핑하는 ${port} 포트가 localhost의 어느 포트인지는 파일만으로 알 수 없습니다.`,
   sharedPort: (services, port) =>
-    `다음 서비스가 모두 ${port}번 포트를 게시하므로 먼저 시작한 서비스만 그 포트를 얻습니다: ${list(services)}.`,
+    `다음 서비스가 모두 ${port}번 포트를 매핑하므로 먼저 시작한 서비스만 그 포트를 얻습니다: ${list(services)}.`,
   outsideBind: (service, host) =>
     `${service} 서비스는 리스너를 ${host} 주소에 바인딩하므로, 그 주소가 자기 컨테이너의 것일 때만 시작됩니다.`,
   otherBrokers: () => '가져온 브로커가 Compose 파일의 브로커와 일치하지 않습니다.',

@@ -80,5 +80,5 @@ export const groupsInKorean = {
   OffsetsCommitted: (event) =>
     koreanSentence`그룹 ${event.groupId}(이)가 오프셋을 커밋합니다: ${offsetsInKorean(event.offsets)}.`,
   OffsetsRemoved: (event) =>
-    koreanSentence`그룹 ${event.groupId}의 오프셋(${event.partitions.length > MAX_NAMED_ITEMS ? `파티션 ${event.partitions.length}개` : event.partitions.join(', ')})을 ${event.reason === 'expired' ? '보관 기간이 지나 지웁니다' : event.reason === 'deleted' ? '지웁니다' : '토픽과 함께 지웁니다'}.`,
+    koreanSentence`그룹 ${event.groupId}의 오프셋(${event.partitions.length > MAX_NAMED_ITEMS ? `파티션 ${event.partitions.length}개` : event.partitions.join(', ')})을 ${event.reason === 'expired' ? '보존 기간이 지나 지웁니다' : event.reason === 'deleted' ? '지웁니다' : '토픽과 함께 지웁니다'}.`,
 } satisfies Pick<Templates, GroupTrace['type']>;

@@ -203,7 +203,7 @@ export const korean = (servers: Servers): Templates => ({
   LogCleaningStarted: (event) =>
     koreanSentence`브로커 ${event.brokerId}의 로그 클리너가 ${partitionName(event)}(을)를 훑습니다. ${event.firstDirtyOffset}부터 ${event.firstUncleanableOffset - 1}까지가 새로 들어온 부분입니다.`,
   LogCleaned: (event) =>
-    koreanSentence`브로커 ${event.brokerId}의 로그 클리너가 ${partitionName(event)}의 레코드 ${event.records}개 중 키마다 가장 새로운 ${event.kept}개${event.tombstones === 0 ? '' : `(툼스톤 ${event.tombstones}개 포함)`}만 남겼습니다. 세그먼트 ${event.segments.length}개 ${byteSize(event.bytesBefore)}에서 ${event.cleanedSegments.length}개 ${byteSize(event.bytesAfter)}로 줄었습니다.`,
+    koreanSentence`브로커 ${event.brokerId}의 로그 클리너가 ${partitionName(event)}의 레코드 ${event.records}개 중 키마다 가장 최근 ${event.kept}개${event.tombstones === 0 ? '' : `(툼스톤 ${event.tombstones}개 포함)`}만 남겼습니다. 세그먼트 ${event.segments.length}개 ${byteSize(event.bytesBefore)}에서 ${event.cleanedSegments.length}개 ${byteSize(event.bytesAfter)}로 줄었습니다.`,
   LogUncleanable: (event) =>
     koreanSentence`브로커 ${event.brokerId}의 클리너가 ${partitionName(event)}에서 ${span('out', '읽을 수 없는')} 배치를 만나, 브로커가 다시 시작할 때까지 이 로그를 컴팩션하지 않습니다.`,
   LogCleaningAborted: (event) =>

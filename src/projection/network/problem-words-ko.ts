@@ -11,7 +11,7 @@ function clause({ kind, from, address: { host, port }, boundTo, target }: Addres
     case 'outsideHost':
       return `${where}에서 ${host} 주소가 어디로 이어지는지는 이 설정만으로 알 수 없습니다`;
     case 'notPublished':
-      return `노트북의 ${port}번 포트를 게시한 브로커가 없습니다`;
+      return `노트북의 ${port}번 포트를 매핑한 브로커가 없습니다`;
     case 'ownContainer':
       return typeof from === 'number'
         ? `${where}에서 ${host} 주소는 자기 컨테이너이고, 거기에는 ${port}번 포트의 리스너가 없습니다`
@@ -49,12 +49,12 @@ export const problemWordsKo: typeof problemWordsEn = {
   rules: {
     unknownHost: '컨테이너의 이름은 같은 Docker 네트워크의 컨테이너만 찾을 수 있습니다.',
     outsideHost: 'DNS, hosts 파일, 변수 값에 따라 달라지므로 Highwater는 연결 여부를 판단할 수 없습니다.',
-    notPublished: 'Docker 밖에서는 게시된 포트로만 컨테이너에 접속할 수 있습니다.',
+    notPublished: 'Docker 밖에서는 매핑한 포트로만 컨테이너에 접속할 수 있습니다.',
     ownContainer: '컨테이너마다 자기만의 localhost가 있습니다. 컨테이너끼리는 이름으로 접속합니다.',
     noListener:
-      '브로커는 listeners에 적힌 포트로만 연결을 받습니다. 컨테이너 사이에는 게시된 포트가 적용되지 않습니다.',
+      '브로커는 listeners에 적힌 포트로만 연결을 받습니다. 컨테이너 사이에는 매핑한 포트가 적용되지 않습니다.',
     otherInterface:
-      'localhost에 바인딩한 리스너는 포트를 게시해도 자기 컨테이너 안의 연결만 받습니다. 0.0.0.0에 바인딩하면 모든 주소로 받습니다.',
+      'localhost에 바인딩한 리스너는 포트를 매핑해도 자기 컨테이너 안의 연결만 받습니다. 0.0.0.0에 바인딩하면 모든 주소로 받습니다.',
     controllerListener: '컨트롤러의 리스너는 프로듀서와 컨슈머의 요청을 처리하지 않습니다.',
     wrongBroker: '파티션의 레코드는 리더만 받으므로, 브로커마다 서로 다른 주소를 알려야 합니다.',
     brokerDown: '아직 메타데이터가 없는 클라이언트는 bootstrap.servers에 적힌 브로커만 압니다.',

@@ -113,7 +113,7 @@ export const clientsKo: PanelStrings['clients'] = {
     Dead: '사라짐',
   },
   generation: '세대',
-  assignor: '할당자',
+  assignor: '할당 전략',
   lag: '컨슈머 랙',
   members: '멤버',
   noMembers: '이 그룹의 컨슈머가 없습니다. 오프셋은 남아 있습니다.',
@@ -171,7 +171,7 @@ export const clientsKo: PanelStrings['clients'] = {
     memberJoined: (client) => `${withParticle(client, '(이)가')} 들어왔습니다.`,
     memberRejoined: (client) => `${withParticle(client, '(이)가')} 다시 참여했습니다.`,
     leaderRejoined: (client) => `그룹 리더인 ${withParticle(client, '(이)가')} 새 할당을 요청했습니다.`,
-    protocolsChanged: (client) => `${withParticle(client, '(이)가')} 구독이나 할당자를 바꿔 돌아왔습니다.`,
+    protocolsChanged: (client) => `${withParticle(client, '(이)가')} 구독이나 할당 전략을 바꿔 돌아왔습니다.`,
     partitionsRevoked: (client) => `${withParticle(client, '(이)가')} 다른 멤버에게 갈 파티션을 내놓았습니다.`,
     memberLeft: (client) => `${withParticle(client, '(이)가')} 정상적으로 나갔습니다.`,
     sessionExpired: (client) => `${client}에게서 session.timeout.ms 동안 하트비트가 없었습니다.`,
@@ -202,7 +202,7 @@ export const clientsKo: PanelStrings['clients'] = {
     consumer: '멤버가 할당하는 방식으로 다시 실행',
   },
   assignorsNote:
-    '담당 멤버가 바뀌는 파티션 수이며, 떠나는 멤버의 것은 세지 않습니다. 이름을 누르면 모든 멤버가 그 할당자로 다시 시작합니다.',
+    '담당 멤버가 바뀌는 파티션 수이며, 떠나는 멤버의 것은 세지 않습니다. 이름을 누르면 모든 멤버가 그 할당 전략으로 다시 시작합니다.',
   groupStates: '그룹의 상태',
   withoutGroup: '그룹이 없어 파티션을 스스로 정하고 아무것도 커밋하지 않습니다.',
 };

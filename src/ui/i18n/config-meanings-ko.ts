@@ -228,7 +228,7 @@ export const configMeaningsKo: Meanings = {
     'group.protocol':
       'classic이면 멤버 하나가 파티션을 할당하고, consumer(KIP-848)면 코디네이터가 할당합니다. consumer는 시나리오에서 켜야 쓸 수 있습니다.',
     'group.remote.assignor': 'group.protocol=consumer일 때 코디네이터가 할당하는 방식입니다. uniform 또는 range입니다.',
-    'partition.assignment.strategy': '파티션을 나누는 방식입니다. 쓸 수 있는 할당자를 원하는 순서대로 적습니다.',
+    'partition.assignment.strategy': '파티션을 나누는 방식입니다. 쓸 수 있는 할당 전략을 원하는 순서대로 적습니다.',
     'session.timeout.ms':
       '이 시간 동안 하트비트를 보내지 않은 컨슈머는 그룹에서 제외되고, 그 파티션은 다른 멤버에게 할당됩니다.',
     'heartbeat.interval.ms': '코디네이터에 하트비트를 보내는 주기입니다. 리밸런싱도 이때 알게 됩니다.',

@@ -4,7 +4,7 @@ import { waitedMs, type diskReportsEn } from './disk-reports-en.ts';
 import type { Widened } from './en.ts';
 
 const DELETION_REASONS = {
-  'retention.ms': '가장 새로운 레코드도 retention.ms보다 오래되었습니다.',
+  'retention.ms': '가장 최근 레코드도 retention.ms보다 오래되었습니다.',
   'retention.bytes': '로그가 retention.bytes보다 컸습니다.',
   logStartOffset: '로그 시작 오프셋보다 앞에 있었습니다.',
 };
@@ -104,7 +104,7 @@ export const diskReportsKo: Widened<typeof diskReportsEn> = {
     detail: `${DELETION_REASONS[cause]} 로그는 이제 오프셋 ${startOffset}부터 시작하고, 오프셋은 바뀌지 않습니다.`,
   }),
   cleaning: {
-    headline: '클리너는 키마다 가장 새로운 레코드만 남깁니다.',
+    headline: '클리너는 키마다 가장 최근 레코드만 남깁니다.',
     detail: '닫힌 세그먼트만 읽으므로, 액티브 세그먼트의 새 레코드는 아직 아무것도 지우지 않습니다.',
   },
   cleaned: {

@@ -172,7 +172,7 @@ export const glossaryKo: Explanations = {
     text: '그룹이 리밸런싱할 때마다 1씩 커집니다. 이전 세대의 멤버는 더는 오프셋을 커밋할 수 없습니다.',
   },
   assignor: {
-    name: '할당자(assignor)',
+    name: '파티션 할당 전략(할당자, assignor)',
     text: '그룹의 파티션을 멤버에게 나누는 규칙입니다. 고르게 나누는 것도 있고, 되도록 그대로 두는 것도 있습니다.',
   },
   lag: {

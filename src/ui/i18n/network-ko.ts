@@ -27,7 +27,7 @@ export const networkKo: typeof networkEn = {
   listener: '리스너',
   addListener: '리스너 추가',
   removeListener: (name) => `${name} 리스너 삭제`,
-  publishedPort: '게시된 포트',
+  publishedPort: '매핑한 포트',
   portOrder: '노트북:컨테이너',
   noPort: '없음',
   apply: '적용하고 재시작',

@@ -129,7 +129,7 @@ export const scriptActionsKo: typeof scriptActionsEn = {
     delayMs: '지연(ms)',
     error: '오류',
     partitionCount: '파티션 수',
-    replicationFactor: '복제 계수',
+    replicationFactor: '리플리케이션 팩터',
     recordsPerSecond: '초당 레코드',
     recordCount: '레코드 수',
     keyCount: '키 개수',

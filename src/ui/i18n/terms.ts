@@ -51,7 +51,7 @@ export const TERMS = {
   coordinator: { en: '(?:group |(?<!share ))coordinators?', ko: '(?:그룹 |(?<!공유 ))코디네이터' },
   rebalance: { en: 'rebalanc(?:es?|ed|ing)', ko: '리밸런스|리밸런싱' },
   generation: { en: 'generations?', ko: '세대(?! 프로토콜)' },
-  assignor: { en: 'assignors?', ko: '할당자' },
+  assignor: { en: 'assignors?', ko: '(?:파티션 )?할당 전략|할당자' },
   lag: { en: 'lag', ko: '컨슈머 랙' },
   heartbeat: { en: 'heartbeats?', ko: '하트비트' },
   idempotence: { en: 'idempoten(?:ce|t)', ko: '멱등성|멱등' },

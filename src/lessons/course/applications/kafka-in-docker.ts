@@ -43,7 +43,7 @@ export const kafkaInDocker: Lesson = {
   situation: [
     {
       en: 'To test the checkout service, you run Kafka in Docker and publish its port. Yet the producer on your laptop cannot send a single order.',
-      ko: '주문 서비스를 테스트하려고 Docker로 카프카를 띄우고 포트도 게시했습니다. 그런데 노트북의 프로듀서는 주문을 하나도 보내지 못합니다.',
+      ko: '주문 서비스를 테스트하려고 Docker로 카프카를 띄우고 포트도 매핑했습니다. 그런데 노트북의 프로듀서는 주문을 하나도 보내지 못합니다.',
       holds: 'connection("producer") == "failed"',
       at: 'producer',
     },
@@ -115,11 +115,11 @@ export const kafkaInDocker: Lesson = {
     hints: [
       {
         en: 'A client is told the address of the listener through which it came in. The published port decides which listener that is for your laptop.',
-        ko: '클라이언트는 자신이 접속한 리스너의 주소를 받습니다. 노트북이 어느 리스너에 접속할지는 게시된 포트가 정합니다.',
+        ko: '클라이언트는 자신이 접속한 리스너의 주소를 받습니다. 노트북이 어느 리스너에 접속할지는 매핑한 포트가 정합니다.',
       },
       {
         en: 'Press “+ Listener”. Advertise localhost:9092 for HOST and kafka:9092 for PLAINTEXT. Publish 9092:29092, so that the laptop’s port reaches HOST.',
-        ko: '‘+ 리스너’를 누르세요. HOST는 localhost:9092, PLAINTEXT는 kafka:9092를 알리게 하세요. 노트북의 포트가 HOST로 이어지도록 9092:29092를 게시하세요.',
+        ko: '‘+ 리스너’를 누르세요. HOST는 localhost:9092, PLAINTEXT는 kafka:9092를 알리게 하세요. 노트북의 포트가 HOST로 이어지도록 9092:29092로 매핑하세요.',
       },
     ],
   },
@@ -164,7 +164,7 @@ export const kafkaInDocker: Lesson = {
     },
     {
       en: 'With several brokers, each advertises its own published port. They reach each other through inter.broker.listener.name, which must be the listener with the containers’ names.',
-      ko: '브로커가 여러 대라면 각자 자신의 게시된 포트를 알려야 합니다. 브로커끼리는 inter.broker.listener.name의 리스너로 접속하므로, 컨테이너 이름을 알리는 리스너를 지정해야 합니다.',
+      ko: '브로커가 여러 대라면 각자 자신에게 매핑한 포트를 알려야 합니다. 브로커끼리는 inter.broker.listener.name의 리스너로 접속하므로, 컨테이너 이름을 알리는 리스너를 지정해야 합니다.',
       general: true,
       at: 'listeners:b1',
     },

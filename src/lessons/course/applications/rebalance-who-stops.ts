@@ -61,7 +61,7 @@ export const whoStops: Lesson = {
     },
     {
       en: 'The groups differ only in their assignor, the rule that divides the partitions among the members. The group named eager uses RangeAssignor, and the group named coop uses CooperativeStickyAssignor.',
-      ko: '두 그룹은 파티션을 멤버에게 나누는 규칙인 할당자만 다릅니다. eager 그룹은 RangeAssignor를, coop 그룹은 CooperativeStickyAssignor를 씁니다.',
+      ko: '두 그룹은 파티션을 멤버에게 나누는 규칙인 파티션 할당 전략만 다릅니다. eager 그룹은 RangeAssignor를, coop 그룹은 CooperativeStickyAssignor를 씁니다.',
       holds: `${usesAssignor('eager')} && ${usesAssignor('coop')}`,
       at: 'group:coop',
     },
@@ -160,7 +160,7 @@ export const whoStops: Lesson = {
   },
   production: {
     en: 'The default list of assignors starts with RangeAssignor, so a group rebalances eagerly until you change it. From that default, set the value below and restart the members one at a time. Keep the work between two polls short.',
-    ko: '기본 할당자 목록은 RangeAssignor로 시작하므로 바꾸기 전에는 eager 방식입니다. 기본값을 쓰고 있었다면 아래 값으로 바꾸고 멤버를 하나씩 재시작하세요. poll() 사이의 작업은 짧게 유지하세요.',
+    ko: '파티션 할당 전략의 기본 목록은 RangeAssignor로 시작하므로 바꾸기 전에는 eager 방식입니다. 기본값을 쓰고 있었다면 아래 값으로 바꾸고 멤버를 하나씩 재시작하세요. poll() 사이의 작업은 짧게 유지하세요.',
     configs: [
       {
         of: 'consumer',

@@ -44,7 +44,7 @@ export const recordTooLarge: Lesson = {
       pauses: true,
       text: {
         en: 'The order never left the producer, because it exceeds max.request.size, here 2,000 bytes. The error MESSAGE_TOO_LARGE reaches your Java code as a RecordTooLargeException.',
-        ko: '주문이 max.request.size인 2,000바이트를 넘어 프로듀서를 떠나지도 못했습니다. 화면의 MESSAGE_TOO_LARGE 오류는 자바 코드에 RecordTooLargeException으로 전달됩니다.',
+        ko: '주문이 max.request.size인 2,000바이트를 넘어 전송조차 되지 않았습니다. 화면의 MESSAGE_TOO_LARGE 오류는 자바 코드에 RecordTooLargeException으로 전달됩니다.',
       },
       target: 'producer-1',
     },

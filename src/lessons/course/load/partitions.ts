@@ -171,7 +171,7 @@ export const loadPartitions: Lesson = {
   },
   production: {
     en: 'Measure one partition with kafka-producer-perf-test.sh, with your own record size and replication factor, while your consumers read. Leave room for growth and for a failed broker. A broker’s network out is BytesOutPerSec plus ReplicationBytesOutPerSec, so compare that sum with its card, and LeaderCount across brokers.',
-    ko: '실제 레코드 크기와 복제 계수로, 컨슈머가 읽는 동안 kafka-producer-perf-test.sh로 파티션 하나를 측정하세요. 성장과 브로커 장애에 대비한 여유도 두세요. 브로커의 네트워크 송신은 BytesOutPerSec와 ReplicationBytesOutPerSec의 합이니 이를 카드 속도와 비교하고, LeaderCount는 브로커끼리 비교하세요.',
+    ko: '실제 레코드 크기와 리플리케이션 팩터로, 컨슈머가 읽는 동안 kafka-producer-perf-test.sh로 파티션 하나를 측정하세요. 성장과 브로커 장애에 대비한 여유도 두세요. 브로커의 네트워크 송신은 BytesOutPerSec와 ReplicationBytesOutPerSec의 합이니 이를 카드 속도와 비교하고, LeaderCount는 브로커끼리 비교하세요.',
     metrics: ['BytesOutPerSec', 'ReplicationBytesOutPerSec', 'BytesInPerSec', 'LeaderCount'],
     link: '41/operations/basic-kafka-operations/#adding-and-removing-topics',
   },

@@ -59,7 +59,7 @@ export const expiredRecordsRemain: Lesson = {
       at: { when: 'now() >= 16 && logStartOffset("orders-0") == 0 && segments("orders-0", 1) == 1' },
       text: {
         en: 'Offset 0 is still on the disk, and any consumer can read it. Kafka deletes only whole segments, once their newest record has expired. Each new order restarts the countdown below this segment’s name.',
-        ko: '오프셋 0은 여전히 디스크에 있고 어느 컨슈머나 읽을 수 있습니다. 카프카는 가장 새로운 레코드까지 만료된 세그먼트만 통째로 지웁니다. 새 주문이 들어올 때마다 세그먼트 이름 아래의 남은 시간이 처음으로 돌아갑니다.',
+        ko: '오프셋 0은 여전히 디스크에 있고 어느 컨슈머나 읽을 수 있습니다. 카프카는 가장 최근 레코드까지 만료된 세그먼트만 통째로 지웁니다. 새 주문이 들어올 때마다 세그먼트 이름 아래의 남은 시간이 처음으로 돌아갑니다.',
       },
       pauses: true,
       target: FIRST_SEGMENT,
@@ -110,7 +110,7 @@ export const expiredRecordsRemain: Lesson = {
   ],
   remember: {
     en: 'retention.ms is not a deadline. A record stays until the newest record of its segment has expired too.',
-    ko: 'retention.ms는 삭제 기한이 아닙니다. 레코드는 같은 세그먼트의 가장 새로운 레코드까지 만료되어야 지워집니다.',
+    ko: 'retention.ms는 삭제 기한이 아닙니다. 레코드는 같은 세그먼트의 가장 최근 레코드까지 만료되어야 지워집니다.',
   },
   production: {
     en: 'On a quiet topic, expect a record to stay for up to segment.ms plus retention.ms, and a few minutes more. If you must delete by a deadline, keep that sum below it. Use segments of hours or a day, not seconds.',

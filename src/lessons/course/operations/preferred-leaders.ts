@@ -54,7 +54,7 @@ export const preferredLeaders: Lesson = {
       at: { when: 'has(isr("orders-0"), 1) && leader("orders-0") == 2 && leader("orders-1") == 2', afterMs: 2000 },
       text: {
         en: 'Broker 1 is in sync but only a follower, while broker 2 is the leader of two partitions. Broker 1 is still first in the replica list of orders-0, which makes it the preferred leader.',
-        ko: '브로커 1은 동기화되었지만 리더를 맡은 파티션이 없고, 브로커 2는 두 개를 맡고 있습니다. 그래도 orders-0의 복제본 목록에서는 브로커 1이 첫 번째이며, 이런 복제본을 선호 리더라고 합니다.',
+        ko: '브로커 1은 동기화되었지만 리더를 맡은 파티션이 없고, 브로커 2는 두 개를 맡고 있습니다. 그래도 orders-0의 복제본 목록에서는 브로커 1이 첫 번째이며, 이런 복제본을 선호 리더(preferred leader)라고 합니다.',
       },
       pauses: true,
       target: 'orders-0@b1',

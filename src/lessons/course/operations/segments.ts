@@ -122,7 +122,7 @@ export const segments: Lesson = {
   explanation: [
     {
       en: 'The broker closed the full segment and started a new one, which is called rolling. Only this newest one, the active segment, is written to.',
-      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 열었습니다(롤링). 쓰기는 가장 새로운 세그먼트, 곧 액티브 세그먼트에만 합니다.',
+      ko: '브로커는 가득 찬 세그먼트를 닫고 새 세그먼트를 열었습니다(롤링). 쓰기는 가장 최근 세그먼트, 곧 액티브 세그먼트에만 합니다.',
       holds: 'segments("orders-0", 1) > 1',
       at: NEW_SEGMENT,
       replay: { until: 'firstAt("SegmentRolled topic=orders") + 0.1', shows: 'segments("orders-0", 1) == 2' },

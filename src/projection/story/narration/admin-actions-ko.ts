@@ -48,7 +48,7 @@ export const adminActionsKo: typeof adminActionsEn = {
     applied: '브로커는 변경을 알게 되면 재시작 없이 적용합니다.',
     meanings: {
       'min.insync.replicas':
-        'ISR이 이보다 작으면 리더가 acks=all 쓰기를 거부합니다. 카프카 3.7부터 최솟값은 복제 계수를 넘지 않습니다.',
+        'ISR이 이보다 작으면 리더가 acks=all 쓰기를 거부합니다. 카프카 3.7부터 최솟값은 리플리케이션 팩터를 넘지 않습니다.',
       'unclean.leader.election.enable':
         '동기화된 복제본이 리더가 될 수 없을 때 ISR 밖의 복제본을 리더로 삼을지 정합니다. 그러면 레코드를 잃을 수 있습니다.',
       'segment.bytes': ROLLS,
