@@ -1,7 +1,8 @@
 import type { LocalizedText } from '../../engine/kernel/language.ts';
 
 export const KAFKA_SITE = 'https://kafka.apache.org/';
-export const CONFIG_OWNERS = ['broker', 'topic', 'producer', 'consumer', 'group'] as const;
+/** Kafka documents a controller's configs with the broker's, but in KRaft mode only the controllers' values count. */
+export const CONFIG_OWNERS = ['broker', 'controller', 'topic', 'producer', 'consumer', 'group'] as const;
 
 /** "In production", the end of a lesson: a few sentences of advice without expressions, and what they refer to. */
 export interface Production extends LocalizedText {

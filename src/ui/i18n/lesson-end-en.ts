@@ -6,6 +6,7 @@ export const lessonEndEn = {
   production: 'In production',
   owners: {
     broker: 'Broker config',
+    controller: 'Controller config',
     topic: 'Topic config',
     producer: 'Producer config',
     consumer: 'Consumer config',

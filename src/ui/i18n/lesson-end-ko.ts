@@ -7,6 +7,7 @@ export const lessonEndKo: typeof lessonEndEn = {
   production: '실무에서는',
   owners: {
     broker: '브로커 설정',
+    controller: '컨트롤러 설정',
     topic: '토픽 설정',
     producer: '프로듀서 설정',
     consumer: '컨슈머 설정',

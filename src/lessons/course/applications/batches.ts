@@ -159,11 +159,13 @@ export const batches: Lesson = {
     ko: '프로듀서는 레코드가 아니라 배치를 보냅니다. linger.ms는 약간의 시간을 들여 요청 수를 크게 줄입니다.',
   },
   production: {
-    en: 'Raise linger.ms by as much latency as you can spare, and batch.size if batches fill up first. Do not wait for each send() in a loop, because that leaves one record in every batch. The lesson “Batching raises the throughput” measures the gain.',
-    ko: '감당할 수 있는 지연만큼 linger.ms를 늘리고, 배치가 그보다 먼저 찬다면 batch.size도 늘리세요. 반복문에서 send()마다 결과를 기다리면 배치에 레코드가 하나씩만 담기니 피하세요. 그 효과는 레슨 ‘배치로 처리량 높이기’에서 측정합니다.',
+    en: 'Raise linger.ms by as much latency as you can spare, and batch.size if batches fill up first. Do not wait for each send() in a loop, because that leaves one record in every batch. The lesson “Batching raises the throughput” measures the gain. Consumers can make the same trade: a broker holds a fetch until it has fetch.min.bytes, for at most fetch.max.wait.ms.',
+    ko: '감당할 수 있는 지연만큼 linger.ms를 늘리고, 배치가 그보다 먼저 찬다면 batch.size도 늘리세요. 반복문에서 send()마다 결과를 기다리면 배치에 레코드가 하나씩만 담기니 피하세요. 그 효과는 레슨 ‘배치로 처리량 높이기’에서 측정합니다. 컨슈머도 지연을 들여 요청 수를 줄일 수 있습니다. 브로커는 fetch.min.bytes만큼 모일 때까지 최대 fetch.max.wait.ms 동안 Fetch 응답을 미룹니다.',
     configs: [
       { of: 'producer', name: 'linger.ms', default: '5' },
       { of: 'producer', name: 'batch.size', default: '16384' },
+      { of: 'consumer', name: 'fetch.min.bytes', default: '1' },
+      { of: 'consumer', name: 'fetch.max.wait.ms', default: '500' },
     ],
     metrics: ['records-per-request-avg'],
     link: '41/configuration/producer-configs/#producerconfigs_linger.ms',

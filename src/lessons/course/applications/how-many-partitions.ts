@@ -179,8 +179,8 @@ export const howMany: Lesson = {
     ko: '초당 레코드 수는 컨슈머 하나의 처리량으로, 초당 바이트 수는 파티션 하나의 처리량으로 나누세요. 둘 중 큰 값이 필요한 최소 파티션 수입니다.',
   },
   production: {
-    en: 'Measure at peak traffic and leave room to grow, because adding partitions remaps keys. Before you add any, set auto.offset.reset=earliest, as these consumers do. With latest, the group skips the records that reach a new partition before it starts reading there.',
-    ko: '파티션을 늘리면 키의 파티션이 바뀌므로, 가장 바쁠 때를 기준으로 측정하고 여유를 두세요. 늘리기 전에는 여기의 컨슈머처럼 auto.offset.reset=earliest를 설정하세요. latest이면 그룹이 새 파티션을 읽기 시작하기 전에 들어온 레코드를 건너뜁니다.',
+    en: 'Measure at peak traffic and leave room to grow, because adding partitions remaps keys. A topic without keys can start small, and grow when its lag requires more consumers. Before you add partitions, set auto.offset.reset=earliest, as these consumers do. With latest, the group skips the records that reach a new partition before it starts reading there.',
+    ko: '파티션을 늘리면 키의 파티션이 바뀌므로, 가장 바쁠 때를 기준으로 측정하고 여유를 두세요. 키가 없는 토픽은 적게 시작했다가 랙이 쌓여 컨슈머가 더 필요할 때 늘려도 됩니다. 늘리기 전에는 여기의 컨슈머처럼 auto.offset.reset=earliest를 설정하세요. latest이면 그룹이 새 파티션을 읽기 시작하기 전에 들어온 레코드를 건너뜁니다.',
     configs: [{ of: 'consumer', name: 'auto.offset.reset', value: 'earliest', default: 'latest' }],
     metrics: ['MessagesInPerSec', 'BytesInPerSec'],
     link: '41/configuration/consumer-configs/#consumerconfigs_auto.offset.reset',

@@ -156,9 +156,12 @@ export const oneReplica: Lesson = {
     ko: '리플리케이션 팩터가 1이면 브로커가 멈출 때마다 파티션도 멈춥니다.',
   },
   production: {
-    en: 'Use replication factor 1 only for tests and on your laptop. It is the default, so look for it in topics that nobody configured.',
-    ko: '리플리케이션 팩터 1은 테스트와 개발용 PC에서만 쓰세요. 이 값이 기본값이므로, 아무도 설정하지 않은 토픽이 없는지 살펴보세요.',
-    configs: [{ of: 'broker', name: 'default.replication.factor', value: '3', default: '1' }],
+    en: 'Use replication factor 1 only for tests and on your laptop. It is the default, so look for it in topics that nobody configured. To change the default, set it on both the brokers and the controllers.',
+    ko: '리플리케이션 팩터 1은 테스트와 개발용 PC에서만 쓰세요. 이 값이 기본값이므로, 아무도 설정하지 않은 토픽이 없는지 살펴보세요. 기본값을 바꾸려면 브로커와 컨트롤러 양쪽에 설정하세요.',
+    configs: [
+      { of: 'broker', name: 'default.replication.factor', value: '3', default: '1' },
+      { of: 'controller', name: 'default.replication.factor', value: '3', default: '1' },
+    ],
     commands: ['kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders'],
     link: '41/design/design/#replication',
   },

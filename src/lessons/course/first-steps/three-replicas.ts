@@ -160,8 +160,8 @@ export const threeReplicas: Lesson = {
     ko: '리플리케이션 팩터 3, min.insync.replicas=2, acks=all이면 한 대가 다운되어도 쓰기는 잠시 늦어질 뿐이고, 레코드는 두 대 이상에 있을 때만 ack를 받습니다.',
   },
   production: {
-    en: 'For orders and payments, combine replication factor 3, min.insync.replicas=2 and acks=all. Do not raise the minimum to 3, or every restart of a broker stops writes.',
-    ko: '주문과 결제에는 리플리케이션 팩터 3, min.insync.replicas=2, acks=all을 함께 쓰세요. 최솟값을 3으로 올리면 브로커를 재시작할 때마다 쓰기가 멈춥니다.',
+    en: 'For orders and payments, combine replication factor 3, min.insync.replicas=2 and acks=all. Do not raise the minimum to 3, or every restart of a broker stops writes. More than three replicas are rarely worth their cost. Each one stores and transfers every record again, and acks=all waits for the slowest in-sync replica.',
+    ko: '주문과 결제에는 리플리케이션 팩터 3, min.insync.replicas=2, acks=all을 함께 쓰세요. 최솟값을 3으로 올리면 브로커를 재시작할 때마다 쓰기가 멈춥니다. 복제본을 셋보다 늘리는 것은 대개 비용에 비해 이득이 적습니다. 복제본마다 모든 레코드를 한 번 더 전송하고 저장하며, acks=all은 ISR에서 가장 느린 복제본을 기다리기 때문입니다.',
     configs: [{ of: 'topic', name: 'min.insync.replicas', value: '2', default: '1' }],
     commands: [
       'kafka-configs.sh --bootstrap-server localhost:9092 --alter --entity-type topics --entity-name orders --add-config min.insync.replicas=2',

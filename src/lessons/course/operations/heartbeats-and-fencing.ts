@@ -134,9 +134,9 @@ export const fencing: Lesson = {
     ko: 'broker.session.timeout.ms 동안 하트비트를 보내지 않은 브로커는 펜싱되고, 그 파티션에는 새 리더가 선출됩니다. 돌아오려면 메타데이터를 따라잡아야 합니다.',
   },
   production: {
-    en: 'Expect a crashed broker’s partitions to be unavailable for about broker.session.timeout.ms, and keep the producers’ delivery.timeout.ms well above that. A shorter session detects a crash sooner, but also fences brokers that only pause.',
-    ko: '브로커가 비정상 종료되면 그 파티션을 broker.session.timeout.ms쯤 쓸 수 없으므로 프로듀서의 delivery.timeout.ms는 그보다 넉넉히 잡으세요. 세션을 줄이면 장애를 빨리 감지하지만 잠깐 멈춘 브로커까지 펜싱됩니다.',
-    configs: [{ of: 'broker', name: 'broker.session.timeout.ms', default: '9000' }],
+    en: 'Expect a crashed broker’s partitions to be unavailable for about broker.session.timeout.ms, and keep the producers’ delivery.timeout.ms well above that. A shorter session detects a crash sooner, but also fences brokers that only pause. Despite its name, you set it on the controllers.',
+    ko: '브로커가 비정상 종료되면 그 파티션을 broker.session.timeout.ms쯤 쓸 수 없으므로 프로듀서의 delivery.timeout.ms는 그보다 넉넉히 잡으세요. 세션을 줄이면 장애를 빨리 감지하지만 잠깐 멈춘 브로커까지 펜싱됩니다. 이름과 달리 이 값은 컨트롤러에 설정합니다.',
+    configs: [{ of: 'controller', name: 'broker.session.timeout.ms', default: '9000' }],
     metrics: ['FencedBrokerCount'],
     logs: ['because its session has timed out'],
     link: '41/configuration/broker-configs/#brokerconfigs_broker.session.timeout.ms',

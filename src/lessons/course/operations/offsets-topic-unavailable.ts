@@ -121,8 +121,8 @@ export const offsetsTopicUnavailable: Lesson = {
     ko: '읽는 토픽이 아무리 잘 복제되어 있어도, 그룹은 __consumer_offsets의 자기 파티션이 있어야 참여하고 커밋할 수 있습니다.',
   },
   production: {
-    en: 'Check the replicas of __consumer_offsets, because sample configurations often ask for only one. The setting applies only when the topic is created. After that, add replicas by reassigning every partition.',
-    ko: '예제 설정은 복제본을 하나만 두는 경우가 많으니 __consumer_offsets의 복제본 수를 확인하세요. 아래 설정은 토픽이 처음 만들어질 때만 적용됩니다. 그 뒤에는 모든 파티션을 재할당해 복제본을 늘리세요.',
+    en: 'Check the replicas of __consumer_offsets, because sample configurations often ask for only one. The setting applies only when the topic is created. After that, add replicas by reassigning every partition. With fewer brokers than this factor, the topic is never created and groups get COORDINATOR_NOT_AVAILABLE. So set it to 1 on a single broker.',
+    ko: '예제 설정은 복제본을 하나만 두는 경우가 많으니 __consumer_offsets의 복제본 수를 확인하세요. 아래 설정은 토픽이 처음 만들어질 때만 적용됩니다. 그 뒤에는 모든 파티션을 재할당해 복제본을 늘리세요. 브로커 수가 이 값보다 적으면 토픽이 만들어지지 않아 그룹이 COORDINATOR_NOT_AVAILABLE 오류를 받습니다. 브로커가 한 대라면 1로 설정하세요.',
     configs: [{ of: 'broker', name: 'offsets.topic.replication.factor', value: '3', default: '3' }],
     commands: ['kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic __consumer_offsets'],
     logs: ['is unavailable or invalid due to cause'],

@@ -82,11 +82,11 @@ export const preferredLeaders: Lesson = {
     ko: '재시작한 브로커는 팔로워로 돌아옵니다. 자동으로든 요청해서든 선호 리더 선출을 거쳐야 다시 리더가 됩니다.',
   },
   production: {
-    en: 'Leave the automatic preferred election on, which runs every few minutes. If the load cannot wait that long after a restart, run it yourself once the broker is in sync.',
-    ko: '몇 분마다 실행되는 자동 선호 리더 선출은 켜 두세요. 재시작 뒤 부하 때문에 그만큼 기다릴 수 없다면 브로커가 동기화된 다음 직접 실행하세요.',
+    en: 'Leave the automatic preferred election on, which runs every few minutes. If the load cannot wait that long after a restart, run it yourself once the broker is in sync. Only the controllers’ values of these configs count.',
+    ko: '몇 분마다 실행되는 자동 선호 리더 선출은 켜 두세요. 재시작 뒤 부하 때문에 그만큼 기다릴 수 없다면 브로커가 동기화된 다음 직접 실행하세요. 아래 설정은 컨트롤러에 지정한 값만 적용됩니다.',
     configs: [
-      { of: 'broker', name: 'auto.leader.rebalance.enable', default: 'true' },
-      { of: 'broker', name: 'leader.imbalance.check.interval.seconds', default: '300' },
+      { of: 'controller', name: 'auto.leader.rebalance.enable', default: 'true' },
+      { of: 'controller', name: 'leader.imbalance.check.interval.seconds', default: '300' },
     ],
     commands: [
       'kafka-leader-election.sh --bootstrap-server localhost:9092 --election-type preferred --all-topic-partitions',

@@ -139,10 +139,13 @@ export const segments: Lesson = {
     ko: '파티션은 세그먼트로 나뉘어 저장됩니다. 마지막 세그먼트에만 쓰고, 오프셋은 세그먼트가 바뀌어도 이어집니다.',
   },
   production: {
-    en: 'Plan disk space as the bytes written per day, times the days of retention, times the replication factor, plus a reserve. Keep segments large, because each one is an open file. Never delete them by hand.',
-    ko: '디스크 용량은 하루 유입량에 보존 일수와 리플리케이션 팩터를 곱하고 여유분을 더해 잡으세요. 세그먼트마다 파일을 열어 두므로 너무 잘게 나누지 마세요. 세그먼트 파일을 직접 지워서는 안 됩니다.',
+    en: 'Plan disk space as the bytes written per day, times the days of retention, times the replication factor, plus a reserve. Keep segments large, because each one is an open file. Never delete them by hand. kafka-dump-log.sh prints each stored record’s offset, timestamp, key, value, sizes and header names.',
+    ko: '디스크 용량은 하루 유입량에 보존 일수와 리플리케이션 팩터를 곱하고 여유분을 더해 잡으세요. 세그먼트마다 파일을 열어 두므로 너무 잘게 나누지 마세요. 세그먼트 파일을 직접 지워서는 안 됩니다. kafka-dump-log.sh는 저장된 레코드마다 오프셋, 타임스탬프, 키, 값, 크기, 헤더 이름을 출력합니다.',
     configs: [{ of: 'topic', name: 'segment.bytes', default: '1073741824' }],
-    commands: ['kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe --topic-list orders'],
+    commands: [
+      'kafka-log-dirs.sh --bootstrap-server localhost:9092 --describe --topic-list orders',
+      'kafka-dump-log.sh --files /tmp/kafka-logs/orders-0/00000000000000000000.log --print-data-log',
+    ],
     link: '41/configuration/topic-configs/#topicconfigs_segment.bytes',
   },
   simplified: {

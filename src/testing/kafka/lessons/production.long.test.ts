@@ -4,6 +4,7 @@ import type { ConfigDef } from '../../../engine/configs/config-def.ts';
 import { findConfig } from '../../../engine/configs/config-tables.ts';
 import { GROUP_CONFIGS } from '../../../engine/configs/group-configs.ts';
 import { validateConfigValue } from '../../../engine/configs/validate-config-value.ts';
+import { configsByRole } from '../../../kafka-tools/import/role-configs.ts';
 import { shellOn, type TestShell } from '../../../kafka-tools/shell/shell.test-support.ts';
 import { solve } from '../../../lessons/check-guided.ts';
 import { BUILT_IN_LESSONS, COURSE } from '../../../lessons/course/course.ts';
@@ -34,6 +35,9 @@ test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(
     const { configs = [], metrics = [], logs = [], commands = [] } = production;
 
     expect.soft(configs.flatMap(configErrors)).toEqual([]);
+    const ofServers = configs.filter(({ of }) => of === 'broker' || of === 'controller');
+    for (const [name, listed] of Map.groupBy(ofServers, (config) => config.name))
+      expect.soft(new Set(listed.map(({ of }) => of)), `where ${name} is set`).toEqual(rolesThatRead(name));
     expect.soft(unknownConfigsIn(production), 'unknown configs in the advice').toEqual([]);
     expect
       .soft(
@@ -54,7 +58,19 @@ test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(
 );
 
 function definitionOf({ of, name }: ProductionConfig): ConfigDef | undefined {
-  return of === 'group' ? GROUP_CONFIGS.find((def) => def.name === name) : findConfig(of, name, '4.4');
+  if (of === 'group') return GROUP_CONFIGS.find((def) => def.name === name);
+  return findConfig(of === 'controller' ? 'broker' : of, name, '4.4');
+}
+
+/** Returns the roles whose value of a server's config has an effect, if brokers and controllers are separate. */
+function rolesThatRead(name: string): ReadonlySet<string | undefined> {
+  const nodes = ['broker', 'controller'].map((role, id) => ({
+    id,
+    isListed: true,
+    configs: { 'process.roles': role, [name]: role },
+  }));
+  const { configs, adminDefaults } = configsByRole(nodes, { mode: 'kraft', version: undefined }, () => {});
+  return new Set([configs[name], adminDefaults[name] ?? configs[name]]);
 }
 
 function configErrors(config: ProductionConfig): readonly string[] {
