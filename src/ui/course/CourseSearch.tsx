@@ -3,9 +3,10 @@ import { Icon } from '../components/Icon.tsx';
 import { usePage, usePanelStrings } from '../context/playground-context.tsx';
 import { useLocalize } from '../lessons/use-lesson.ts';
 import { openEntry } from './open-entry.ts';
+import type { Search } from './search-course.ts';
 import type { SearchItem } from './search-items.ts';
 
-type Search = (query: string) => readonly SearchItem[];
+const NOT_LOADED: ReturnType<Search> = { items: [], isUnknownError: false };
 
 /** The search field and its results. The index loads when the field first gets the focus. */
 export function CourseSearch({ input }: { readonly input: RefObject<HTMLInputElement | null> }) {
@@ -15,7 +16,7 @@ export function CourseSearch({ input }: { readonly input: RefObject<HTMLInputEle
   const [search, setSearch] = useState<Search | null>(null);
   const [loadStatus, setLoadStatus] = useState(strings.searching);
   const query = text.trim();
-  const found = useMemo(() => search?.(query) ?? [], [search, query]);
+  const { items: found, isUnknownError } = useMemo(() => search?.(query) ?? NOT_LOADED, [search, query]);
   const load = (): void =>
     void import('./search-course.ts')
       .then(({ loadSearch }) => loadSearch())
@@ -58,8 +59,8 @@ export function CourseSearch({ input }: { readonly input: RefObject<HTMLInputEle
       </label>
       {query === '' ? null : (
         <div className="course-card course-results" tabIndex={-1}>
-          <p role="status" className={found.length === 0 ? undefined : 'sr-only'}>
-            {search === null ? loadStatus : summary}
+          <p role="status" className={isUnknownError || found.length === 0 ? undefined : 'sr-only'}>
+            {search === null ? loadStatus : isUnknownError ? strings.unknownError : summary}
           </p>
           <ul ref={list}>
             {found.map((item) => (

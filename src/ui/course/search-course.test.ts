@@ -4,7 +4,7 @@ import { lessonOf } from '../../lessons/course/course.ts';
 import { loadSearch } from './search-course.ts';
 
 const search = await loadSearch();
-const idsFor = (query: string): readonly string[] => search(query).map(({ id }) => id);
+const idsFor = (query: string): readonly string[] => search(query).items.map(({ id }) => id);
 const FRAME = '\tat org.apache.kafka.clients.producer.KafkaProducer.doSend(KafkaProducer.java:1088)\n';
 
 test.each([
@@ -66,8 +66,8 @@ test('finds the cause at the end of a long stack trace, with its lesson', () => 
 });
 
 test('shows the default of Kafka 4', () => {
-  expect(search('linger.ms')[0]?.detail.en).toMatch(/: 5$/);
-  expect(search('retention.ms')[0]?.detail.ko).toMatch(/604800000 \(7일\)$/);
+  expect(search('linger.ms').items[0]?.detail.en).toMatch(/: 5$/);
+  expect(search('retention.ms').items[0]?.detail.ko).toMatch(/604800000 \(7일\)$/);
 });
 
 test('finds nothing for empty, huge or meaningless input', () => {

@@ -1,12 +1,18 @@
 import MiniSearch from 'minisearch';
 import { required } from '../../engine/kernel/assert.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
-import { COMMON_ERRORS } from '../../lessons/course/common-errors.ts';
 import { loadPanelStrings, loadStrings, stringsOf, withPanelStrings } from '../i18n/dictionary.ts';
+import { knownErrorsIn, looksLikeError, withoutStackFrames } from './search-errors.ts';
 import { searchItems, type SearchItem } from './search-items.ts';
 import { searchTokens } from './search-tokens.ts';
 
-type Search = (query: string) => readonly SearchItem[];
+interface SearchResult {
+  readonly items: readonly SearchItem[];
+  /** Whether the query is an error message that nothing explains. The items are then only the configs that it names. */
+  readonly isUnknownError: boolean;
+}
+
+export type Search = (query: string) => SearchResult;
 
 const MAX_RESULTS = 8;
 const MAX_ERRORS = 3;
@@ -46,41 +52,56 @@ async function createSearch(): Promise<Search> {
   });
   // Indexing in chunks keeps the field responsive.
   await index.addAllAsync(items, { chunkSize: 25 });
+  /** Returns whether a query is an error message. A text that the course has is not, nor in doubt one whose words it has. */
+  const isError = (paste: string, text: string): boolean => {
+    const verdict = looksLikeError(paste.trim());
+    if (verdict === 'no' || items.some((item) => isQuotedBy(item, text))) return false;
+    return verdict === 'yes' || index.search(text, { combineWith: 'AND', fuzzy: false }).length === 0;
+  };
+  const idsByWords = (text: string): readonly string[] => {
+    const ranked = index.search(text);
+    const minScore = (ranked[0]?.score ?? 0) * MIN_SCORE_SHARE;
+    return ranked.filter(({ score }) => score >= minScore).map(({ id }) => String(id));
+  };
   return (query) => {
     const paste = query.slice(0, MAX_PASTE_CHARS).normalize('NFKC');
-    const text = withoutJavaNoise(paste).slice(0, MAX_QUERY_CHARS);
-    const errors = errorIds(items, paste);
-    // The other words of a known error's message would only add unrelated results.
-    const ranked = errors.length > 0 ? [] : index.search(text);
-    const minScore = (ranked[0]?.score ?? 0) * MIN_SCORE_SHARE;
+    const message = withoutStackFrames(paste);
+    const text = withoutPackages(message).slice(0, MAX_QUERY_CHARS).trim();
+    const explanations = [...errorIds(items, message), ...lessonIdsByLogPhrase(items, message)];
+    const isUnknownError = explanations.length === 0 && isError(paste, text);
     const key = keyOf(text);
     const ids = new Set([
-      ...errors,
+      ...explanations,
       ...configIds(items, text),
-      ...names.filter(({ keys }) => key !== '' && keys.includes(key)).map(({ id }) => id),
-      ...ranked.filter(({ score }) => score >= minScore).map(({ id }) => String(id)),
+      // The other words of an error's message would only add unrelated results.
+      ...(isUnknownError ? [] : names.filter(({ keys }) => key !== '' && keys.includes(key)).map(({ id }) => id)),
+      ...(isUnknownError || explanations.length > 0 ? [] : idsByWords(text)),
     ]);
-    return [...ids].flatMap((id) => byId.get(id) ?? []).slice(0, MAX_RESULTS);
+    return { items: [...ids].flatMap((id) => byId.get(id) ?? []).slice(0, MAX_RESULTS), isUnknownError };
   };
 }
 
-/** Removes stack frames and package names. */
-function withoutJavaNoise(text: string): string {
-  return text
-    .replaceAll(/\bat [\w.$/<>]{1,200}\([^)]{0,100}\)|\b(?:org|java|com)\.(?:[a-z]+\.)+/g, ' ')
-    .replaceAll(/\s+/g, ' ');
+function withoutPackages(text: string): string {
+  return text.replaceAll(/\b(?:org|java|com)\.(?:[a-z]+\.)+/g, ' ').replaceAll(/\s+/g, ' ');
+}
+
+function isQuotedBy({ heading, keywords, body }: SearchItem, text: string): boolean {
+  return text !== '' && [heading, keywords, body].some((field) => field?.includes(text));
 }
 
 /** Returns the known errors in a text, each followed by its lessons and a config that explains it. */
 function errorIds(items: readonly SearchItem[], text: string): readonly string[] {
-  const letters = text.toLowerCase().replaceAll(/[^a-z]/g, '');
-  return COMMON_ERRORS.filter((error) => error.letters.test(letters))
+  return knownErrorsIn(text)
     .slice(0, MAX_ERRORS)
     .flatMap(({ name, lessonIds, en }) => [
       `error:${name}`,
       ...lessonIds.map((id) => `lesson:${id}`),
       ...configIds(items, en).slice(0, 1),
     ]);
+}
+
+function lessonIdsByLogPhrase(items: readonly SearchItem[], text: string): readonly string[] {
+  return items.filter(({ logPhrases = [] }) => logPhrases.some((phrase) => text.includes(phrase))).map(({ id }) => id);
 }
 
 /** Returns the configs that a text mentions, also as environment variables. */

@@ -29,6 +29,8 @@ export interface SearchItem {
   readonly heading: string;
   readonly keywords?: string;
   readonly body?: string;
+  /** The phrases that a lesson tells its learner to search a log for. */
+  readonly logPhrases?: readonly string[] | undefined;
 }
 
 /** Returns everything that the search can find. */
@@ -92,6 +94,7 @@ function lessonItems(): readonly SearchItem[] {
           ...(lesson.production?.code ?? []),
           ...(lesson.production?.commands ?? []),
         ].join(' '),
+        logPhrases: lesson.production?.logs,
       })),
     ),
   );

@@ -29,6 +29,8 @@ export const courseEn = {
   searching: 'Searching…',
   searchFailed: (reason: string) => `The search could not be loaded. Reload the page. (${reason})`,
   nothingFound: 'Nothing matches. Try other words, or the name of the exception.',
+  unknownError:
+    'Highwater does not know this error. Search the web for its exact message, or type a few words about your problem here.',
   resultCount: (count: number) => (count === 1 ? '1 result' : `${count} results`),
   kinds: {
     lesson: 'Lesson',
