@@ -1,8 +1,8 @@
 import MiniSearch from 'minisearch';
 import { required } from '../../engine/kernel/assert.ts';
 import { LANGUAGES } from '../../engine/kernel/language.ts';
+import { knownErrorsIn, looksLikeError, withoutStackFrames } from '../../lessons/course/pasted-errors.ts';
 import { loadPanelStrings, loadStrings, stringsOf, withPanelStrings } from '../i18n/dictionary.ts';
-import { knownErrorsIn, looksLikeError, withoutStackFrames } from './search-errors.ts';
 import { searchItems, type SearchItem } from './search-items.ts';
 import { searchTokens } from './search-tokens.ts';
 

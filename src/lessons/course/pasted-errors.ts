@@ -1,7 +1,7 @@
 import { errorMessage as clientMessage } from '../../engine/client/shared/error-messages.ts';
 import { errorMessage as brokerMessage } from '../../engine/protocol/error-messages.ts';
 import { isErrorName } from '../../engine/protocol/errors.ts';
-import { COMMON_ERRORS, type CommonError } from '../../lessons/course/common-errors.ts';
+import { COMMON_ERRORS, type CommonError } from './common-errors.ts';
 
 /** Matches a frame of a Java or JavaScript stack trace. A search field turns its line break into a space. */
 const STACK_FRAME = /\bat (?:async |new )?[\w.$/<>]{1,200} ?\((?:[^()]{0,300}:\d+|Native Method|Unknown Source)\)/g;
