@@ -62,19 +62,9 @@ export const VISITS: Readonly<Record<VisitKind, (seed: number) => Visit>> = {
 /** Learners click at once, during a failover, or after it. */
 const MAX_WAITS_MS = [1, 1, 1000, 1000, 3000, 3000, 10_000, 16_000];
 
-/** Returns the kind of a seed in a mixed sample. The cycle has an odd length, so that every kind meets both modes. */
+/** Returns the kind of a seed in a mixed sample. Two seeds in a row share a kind, because their parity decides the mode. */
 export function visitKindOf(seed: number): VisitKind {
-  const cycle = [
-    'replicas',
-    'partitions',
-    'zones',
-    'partitions',
-    'share',
-    'cluster',
-    'cluster',
-    'controllers',
-  ] as const;
-  return required(cycle[seed % cycle.length], 'a kind of visit');
+  return required(VISIT_KINDS[Math.floor(seed / 2) % VISIT_KINDS.length], 'a kind of visit');
 }
 
 function visitOf(seed: number): Visit {
@@ -122,7 +112,7 @@ function clusterVisitOf(seed: number): Visit {
   return { ...visitOf(seed), cluster: 'spread', stage: 'cluster' };
 }
 
-/** Returns a visit that starts in the Partitions view. It is longer, because groups take time to react. */
+/** Returns a visit that starts in the Partitions level. It is longer, because groups take time to react. */
 function partitionsVisitOf(seed: number): Visit {
   const prng = createPrng(seed, 'partitions learner');
   const visit = visitOf(seed);
