@@ -222,7 +222,11 @@ export const COMMANDS = {
     summary: 'Deletes the records before an offset. -1 means the high watermark.',
     fields: { topic, partition, beforeOffset: described(integer(-1), 'The first offset to keep.') },
   },
-  deleteTopic: { target: 'admin', summary: 'Deletes a topic once all its replicas are reachable.', fields: { topic } },
+  deleteTopic: {
+    target: 'admin',
+    summary: 'Deletes a topic. With ZooKeeper, that waits until all its replicas are reachable.',
+    fields: { topic },
+  },
   alterPartitionReassignments: {
     target: 'admin',
     summary: 'Moves a partition to other replicas, the first being the preferred leader. Null cancels the move.',
