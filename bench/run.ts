@@ -17,7 +17,7 @@ const USAGE = `npm run bench [-- --engine | --page | --log | --soak | --first-sc
   --engine   only what runs in Node
   --page     only the page and its Workers in the browser
   --log      only the log and the disk that keeps it
-  --first-screen  only the load time and frames of a first visit, and the frames of the Partitions view
+  --first-screen  only the load time and frames of a first visit, and the frames of the Partitions level
   --under-load  the page's CPU time, pace, frames and memory in runs with hardware; done only when asked for
   --gif       exporting a ten-second failover as a GIF; done only when asked for
   --teaching  an edit in the Script panel, verifying 100 results, and a code check; done only when asked for

@@ -12,7 +12,7 @@ import { hasPrediction } from './format/lesson-json.ts';
 export interface Revealed extends Readonly<Record<Subject, boolean>> {
   /** The dialogs that the task needs a button for. */
   readonly dialogs: readonly AddDialog[];
-  /** Whether the lesson uses the Partitions view. */
+  /** Whether the lesson uses the Partitions level. */
   readonly hasLanes: boolean;
   /** The close-ups that it uses. */
   readonly closeUps: readonly CloseUp[];
@@ -46,7 +46,7 @@ type SeenText = Pick<LessonText, 'words' | 'at' | 'reveals' | 'teaches'>;
 
 /**
  * Returns what the lesson reveals up to the given texts. Once the task has begun, all clients are shown, because their
- * work is part of the outcome. The lanes of the Partitions view show a producer's work without it.
+ * work is part of the outcome. The lanes of the Partitions level show a producer's work without it.
  */
 export function revealedBy(lesson: Lesson, texts: readonly SeenText[], hasTaskBegun: boolean): Revealed {
   const { situation, task, explanation } = lesson;

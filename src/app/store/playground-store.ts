@@ -144,7 +144,7 @@ export interface UiState {
   readonly showsSteps: boolean;
   /** The one topic that Cluster shows, `EVERY_TOPIC`, or null for all but the internal topics. */
   readonly topicFilter: string | null;
-  /** The group that the user opened in the Partitions view, or null for the first. */
+  /** The group that the user opened in the Partitions level, or null for the first. */
   readonly chosenGroup: string | null;
   /** The partition that the user chose to focus, or null for the default. */
   readonly chosenPartition: string | null;

@@ -15,7 +15,7 @@ export const SUBJECTS = [
   'elr',
   // How far each KRaft broker has replayed the metadata log.
   'metadata',
-  // The row of brokers in the Partitions view.
+  // The row of brokers in the Partitions level.
   'brokers',
   // An occasional sample record, which is followed with labelled requests and responses.
   'samples',

@@ -22,7 +22,7 @@ export interface FocusView {
   readonly sessions: readonly SessionView[];
   /** The followers that the leader is about to remove from the ISR. */
   readonly isrDeadlines: readonly IsrDeadline[];
-  /** This is set for the Partitions view, which gets no `replicas`. */
+  /** This is set for the Partitions level, which gets no `replicas`. */
   readonly lanes?: LanesView;
 }
 

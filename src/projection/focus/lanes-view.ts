@@ -14,7 +14,7 @@ export interface LaneWatch {
   readonly around: readonly Offset[];
 }
 
-/** What the Partitions view needs besides the main view. */
+/** What the Partitions level needs besides the main view. */
 export interface LanesView {
   readonly logs: readonly LaneLog[];
   readonly sessions: readonly MemberSession[];

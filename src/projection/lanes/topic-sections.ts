@@ -5,7 +5,7 @@ import { laneOf, progressOf, totalLagOf, type Lane } from './lane.ts';
 import { readersOf, type Reader } from './readers.ts';
 import { shareReadersOf } from './share-readers.ts';
 
-/** A topic with its readers, as the Partitions view draws it. */
+/** A topic with its readers, as the Partitions level draws it. */
 export interface TopicSection {
   readonly topic: string;
   readonly role: 'input' | 'output' | null;

@@ -150,7 +150,7 @@ describe('one record', () => {
     expect(new Set(seen.map(({ state }) => state))).toEqual(new Set(['travelling', 'lost']));
   });
 
-  test('the Partitions view follows it to the offset commit', () => {
+  test('the Partitions level follows it to the offset commit', () => {
     expect(
       firstMissing(storyAfter(HELLO, cluster(), 'partitions', 12_000), [
         /consumer-1<b1 fetched/,

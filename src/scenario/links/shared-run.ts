@@ -78,7 +78,7 @@ export interface SharedUiState {
   readonly failovers?: boolean;
   /** The one topic that Cluster shows, or `EVERY_TOPIC`. Without this, it shows all but the internal topics. */
   readonly topics?: string;
-  /** The open group in the Partitions view. */
+  /** The open group in the Partitions level. */
   readonly group?: string;
   /** Earlier releases wrote this for the controllers' cards. If it is true, it opens Controllers, whatever `stage` is. */
   readonly quorum?: boolean;

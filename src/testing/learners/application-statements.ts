@@ -158,7 +158,7 @@ interface CardSubject {
   readonly groupId: string;
 }
 
-/** Statements on the cards of the Partitions view, by the kind of card. */
+/** Statements on the cards of the Partitions level, by the kind of card. */
 export const TOPIC_CARD_STATEMENTS: Readonly<Record<string, readonly Statement<CardSubject>[]>> = {
   lane: [
     [/high watermark (\d+)/g, ({ oracle, name }, offset) => oracle.logs(name).highWatermark === +offset],

@@ -46,7 +46,7 @@ test('a false sentence fails, and shrinks to a link with the one action that sho
   expect(decodeLink(link)).toMatchObject({ run: { commands: [{ command: { type: 'killProcess', machine: 'b1' } }] } });
 });
 
-test('a replay is marked truthfully in the Partitions view, and a false badge fails', async ({ onTestFinished }) => {
+test('a replay is marked truthfully in the Partitions level, and a false badge fails', async ({ onTestFinished }) => {
   const replay: Visit = {
     ...visit(['click Stop consumer-1', 5000], ['reset billing orders-0', 8000], ['click Restart consumer-1', 16_000]),
     stage: 'partitions',

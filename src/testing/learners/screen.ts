@@ -38,7 +38,7 @@ export interface DrawnRow {
   }[];
 }
 
-/** A lane, a group or a member in the Partitions view. */
+/** A lane, a group or a member in the Partitions level. */
 export interface TopicCard {
   /** For example `lane orders-0`, `reader orders billing` or `member consumer-1`, split at the spaces. */
   readonly names: readonly string[];

@@ -16,7 +16,7 @@ import {
 import { setUiState } from '../../app/store/playground-store.ts';
 import type { Action } from './actions.ts';
 
-/** The weights that are added to `ACTION_WEIGHTS` in the Partitions view. */
+/** The weights that are added to `ACTION_WEIGHTS` in the Partitions level. */
 export const TOPIC_ACTION_WEIGHTS: readonly (readonly [RegExp, number])[] = [
   [/^click Add partition/, 16],
   [/^click Add (consumer|instance)/, 22],
@@ -41,7 +41,7 @@ export const SHARE_ACTION_WEIGHTS: typeof TOPIC_ACTION_WEIGHTS = [
   [/^add share group$/, 5],
 ];
 
-/** Returns the actions of the Partitions view that are in its forms and pop-up menus. */
+/** Returns the actions of the Partitions level that are in its forms and pop-up menus. */
 export function topicActions(playground: Playground): readonly Action[] {
   const state = playground.store.getState();
   const { view, uiState } = state;

@@ -1,6 +1,6 @@
 import { pluralize } from '../../projection/words-en.ts';
 
-/** English strings for the Partitions view. */
+/** English strings for the Partitions level. */
 export const partitionsEn = {
   reconnect: 'Restart the clients and connect again',
   views: { replicas: 'Replicas' },
@@ -113,7 +113,7 @@ export const partitionsEn = {
     name: (id: string) => `Group ${id}`,
     paused: (count: number) => `${count} paused`,
     shareName: (id: string) => `Share group ${id}`,
-    shareNote: 'A share consumer has no position. The Partitions view shows the state of each record.',
+    shareNote: 'A share consumer has no position. The Partitions level shows the state of each record.',
     none: 'No group',
     members: (count: number) => pluralize(count, 'member'),
     rebalancing: 'Rebalancing…',

@@ -1,4 +1,4 @@
-/** English strings for share groups in the Partitions view. */
+/** English strings for share groups in the Partitions level. */
 export const shareGroupsEn = {
   states: { available: 'Available', acquired: 'Acquired', acknowledged: 'Acknowledged', archived: 'Archived' },
   legend: {

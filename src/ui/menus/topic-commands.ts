@@ -12,7 +12,7 @@ import { smallConsumer } from '../../scenario/format/small-machines.ts';
 import { nextName } from '../components/next-name.ts';
 import type { ShareGroupView } from '../../projection/share-groups-view.ts';
 
-/** These functions return the commands behind the controls of the Partitions view. */
+/** These functions return the commands behind the controls of the Partitions level. */
 
 /** Returns a topic's partition count, including the partitions that are still being created. */
 export function requestedPartitionCount({ view }: Pick<PlaygroundState, 'view'>, topic: string): number {

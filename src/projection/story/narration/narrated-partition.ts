@@ -13,7 +13,7 @@ const WORST_FIRST: readonly Diagnosis['kind'][] = ['unavailable', 'stalled', 'be
 /** An election makes its partition the subject for this long. */
 const RECENT_ELECTION_US = 10_000_000;
 
-/** Returns the partition that the narrator reports on. In the Partitions view, that is the topic's most troubled one. */
+/** Returns the partition that the narrator reports on. In the Partitions level, that is the topic's most troubled one. */
 export function narratedPartitionOf(
   view: View,
   focus: PartitionView | null,

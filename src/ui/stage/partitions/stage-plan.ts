@@ -20,7 +20,7 @@ export interface StageContent {
   readonly wanted: readonly (string | null)[];
 }
 
-/** How the Partitions view divides the stage. The widths are in pixels. */
+/** How the Partitions level divides the stage. The widths are in pixels. */
 export interface StagePlan {
   /** A narrow stage is one scrolling column. */
   readonly isNarrow: boolean;
@@ -65,7 +65,7 @@ const MAX_SESSION_ROWS = 3;
 /** A phone and a lesson scroll, if they must, to open this many lanes. */
 const ALWAYS_OPEN = 3;
 
-/** Decides the columns of the Partitions view, and which lanes are open. */
+/** Decides the columns of the Partitions level, and which lanes are open. */
 export function planStage(size: Size, content: StageContent): StagePlan {
   const { sections, hasProducer, hasBrokers, hasReaders, isInLesson, transactionCount } = content;
   const lanes = sections.flatMap((section) => section.lanes);

@@ -22,7 +22,7 @@ import { openLevel } from '../shared/open-level.ts';
 
 interface ProducerCardProps {
   readonly partition: PartitionView | null;
-  /** The notes of the Partitions view, in which the send box also has a key. */
+  /** The notes of the Partitions level, in which the send box also has a key. */
   readonly topicNotes?: ReactNode;
 }
 
