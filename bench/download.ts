@@ -8,13 +8,19 @@ import { startPageServer, type PageServer } from '../e2e/page-server.ts';
 import { withCommit } from './against-commit.ts';
 import { launchBare } from './bare-browser.ts';
 import { median, type Measurement } from './measure.ts';
-import { timeFirstVisit, withBuiltPage } from './page.ts';
+import { timeFirstVisit, withBuiltPage, type LoadTimes } from './page.ts';
 import { NOT_CACHED } from '../src/offline/precache.ts';
 
 const BYTES_PER_MS = 5_000_000 / 8 / 1000;
 const ROUND_TRIP_MS = 20;
 const PIECE_BYTES = 16_384;
 const VISITS = 7;
+
+const MOMENTS: Readonly<Record<string, (times: LoadTimes) => number>> = {
+  'first picture': ({ still, picture }) => still ?? picture,
+  'the cluster is drawn': ({ picture }) => picture,
+  'the page responds': ({ workersReady }) => workersReady,
+};
 
 /** Compares a first visit over a 5 Mbit/s link, and the size for offline use, with those of an earlier commit. */
 export function measureDownload(commit: string): Promise<Measurement[]> {
@@ -32,20 +38,24 @@ async function compareSites(executablePath: string, roots: Readonly<Record<strin
       name,
       root,
       server: await startSlowServer(root),
-      timesMs: [] as number[],
+      visits: [] as LoadTimes[],
     })),
   );
   const browser = launchBare(executablePath);
   try {
     // The first visit is a warm-up, in which the server compresses the files.
     for (let i = 0; i <= VISITS; i++)
-      for (const { server, timesMs } of sites) timesMs.push((await timeFirstVisit(browser, server.address)).picture);
+      for (const { server, visits } of sites) visits.push(await timeFirstVisit(browser, server.address));
   } finally {
     await browser.close();
     for (const { server } of sites) server.close();
   }
-  return sites.flatMap(({ name, root, timesMs }) => [
-    { name: `${name}: first picture at 5 Mbit/s`, value: median(timesMs.slice(1)), unit: 'ms' },
+  return sites.flatMap(({ name, root, visits }) => [
+    ...Object.entries(MOMENTS).map(([moment, timeOf]) => ({
+      name: `${name}: ${moment} at 5 Mbit/s`,
+      value: median(visits.slice(1).map(timeOf)),
+      unit: 'ms',
+    })),
     { name: `${name}: cached for offline use, gzipped`, value: gzippedBytesIn(root) / 1000, unit: 'kB' },
   ]);
 }

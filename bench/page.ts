@@ -210,6 +210,7 @@ function largeClusterMessages(): Measurement {
 const WATCH_START = `(function look() {
   const seen = (window.seen ??= {});
   const now = performance.now();
+  if (document.querySelector('#loading-screen img:not([hidden])') !== null) seen.still ??= now;
   if (document.querySelector('.record') !== null) seen.picture ??= now;
   const play = document.querySelector('.transport .play');
   if (seen.picture !== undefined && play !== null && !play.disabled) seen.live ??= now;
@@ -217,11 +218,13 @@ const WATCH_START = `(function look() {
   if (seen.workersReady === undefined) setTimeout(look, 8);
 })()`;
 
-interface LoadTimes {
+export interface LoadTimes {
   /** Milliseconds since navigation started. */
   readonly picture: number;
+  /** When the loading screen has its still. This is absent if the cluster was drawn first. */
+  readonly still?: number;
   readonly live: number;
-  /** When every machine runs in its Worker. */
+  /** When every machine runs in its Worker, so that the page responds to a command. */
   readonly workersReady: number;
 }
 
@@ -265,7 +268,7 @@ function loadMeasurements(rounds: readonly Omit<Round, 'largeCluster'>[]): Measu
     },
     { name: 'page: from opening it to the running cluster', value: median(lives), unit: 'ms' },
     {
-      name: 'page: the same until every machine has its Worker',
+      name: 'page: the same until it responds, with a Worker for every machine',
       value: median(first.map((seen) => seen.workersReady)),
       unit: 'ms',
     },

@@ -8,7 +8,6 @@ import {
   expectProgress,
   lessonPanel,
   loadPage,
-  openPaused,
   openWithDelayedScript,
   play,
   runPaletteAction,
@@ -18,22 +17,24 @@ import {
 import { lightenPage } from './lighter-page.ts';
 import { healthy } from './scenes.ts';
 import { test } from './serve-page-fixture.ts';
+import type { PageServer } from './page-server.ts';
 
 /** The loading screen of `index.html`, and Retry after a failed download. */
 
 const ASSETS = /\/assets\//;
+const CACHING = { headers: { 'cache-control': 'max-age=600' } };
 const MAX_STILL_KB = 50;
 
 const screen = (page: Page): Locator => page.locator('#loading-screen');
 const notice = (page: Page): Locator => page.locator('#retry-notice');
 
 /** Fails the downloads of these files, and returns a function that ends the outage and presses Retry. */
-async function failDownloads(page: Page, files: RegExp): Promise<() => Promise<void>> {
+async function failDownloads(page: Page, server: PageServer, files: RegExp): Promise<() => Promise<void>> {
   await lightenPage(page);
-  await page.context().route(files, (route) => route.abort());
+  server.withhold(files);
   return async () => {
-    await expect(notice(page)).toContainText('Part of Highwater failed to load');
-    await page.context().unroute(files);
+    await expect(notice(page).getByText('Part of Highwater failed to load')).toBeVisible();
+    server.withhold(null);
     await button(notice(page), 'Retry').click();
   };
 }
@@ -94,9 +95,10 @@ for (const [part, files, tag] of [
   ['the machines’ Worker', /assets\/machine-worker-/, '@sweep-only'],
   ['a machine’s program', /assets\/kraft-/, '@sweep-only'],
 ] as const)
-  test(`a link opens after Retry if ${part} failed to load`, { tag }, async ({ page }) => {
-    const retry = await failDownloads(page, files);
-    await page.goto(`/?lang=en#/1/default-cluster?mode=kraft&do=34s:killProcess(b2)&t=36s`);
+  test(`a link opens after Retry if ${part} failed to load`, { tag }, async ({ page, servePage }) => {
+    const server = await servePage(CACHING);
+    const retry = await failDownloads(page, server, files);
+    await page.goto(`${server.address}?lang=en#/1/default-cluster?mode=kraft&do=34s:killProcess(b2)&t=36s`);
     await retry();
     await waitUntilRunning(page);
     await expect(brokerThatIs(page, 2, 'dead')).toBeVisible();
@@ -104,19 +106,27 @@ for (const [part, files, tag] of [
     await expect(notice(page)).toBeHidden();
   });
 
-test('an embed, whose run is not stored, keeps it through a failed download in a Worker', async ({ page }) => {
-  const retry = await failDownloads(page, /assets\/zookeeper-/);
-  await page.goto('/?embed&lang=en#/1/default-cluster?mode=zookeeper&stage=replicas&do=34s:killProcess(b2)&t=36s');
+test('an embed, whose run is not stored, keeps it through a failed download in a Worker', async ({
+  page,
+  servePage,
+}) => {
+  const server = await servePage(CACHING);
+  const retry = await failDownloads(page, server, /assets\/zookeeper-/);
+  await page.goto(
+    `${server.address}?embed&lang=en#/1/default-cluster?mode=zookeeper&stage=replicas&do=34s:killProcess(b2)&t=36s`,
+  );
   await retry();
   await expect(brokerThatIs(page, 2, 'dead')).toBeVisible();
 });
 
-test('a dialog, and a Worker below it, load after Retry without a reload', async ({ page }) => {
-  await openPaused(page, healthy());
+test('a dialog, and a Worker below it, load after Retry without a reload', async ({ page, servePage }) => {
+  const server = await servePage(CACHING);
+  await loadPage(page, `${server.address}?paused#/1/${healthy()}`);
+  await waitForMachines(page);
   await chooseMenuItem(page, 'Broker 2', /^Kill/);
   await page.evaluate('window.isSamePage = true');
 
-  const retryDialog = await failDownloads(page, /assets\/CourseMap-/);
+  const retryDialog = await failDownloads(page, server, /assets\/CourseMap-/);
   await button(page, 'Course').click();
   await test.step('the run plays on meanwhile, and a second failure also offers a reload', async () => {
     await expect(button(notice(page), 'Reload the page')).toBeHidden();
@@ -128,7 +138,7 @@ test('a dialog, and a Worker below it, load after Retry without a reload', async
   await retryDialog();
   await expect(brokerThatIs(page, 2, 'dead')).toBeAttached();
 
-  const retryWorker = await failDownloads(page, /assets\/lesson-service-/);
+  const retryWorker = await failDownloads(page, server, /assets\/lesson-service-/);
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /^Start/ })
@@ -139,13 +149,14 @@ test('a dialog, and a Worker below it, load after Retry without a reload', async
   expect(await page.evaluate('window.isSamePage')).toBe(true);
 });
 
-test('a panel and another language load after Retry', { tag: '@sweep-only' }, async ({ page }) => {
-  const retryPanel = await failDownloads(page, /assets\/watched-panels-/);
-  await page.goto(`/?lang=en#/1/${healthy()}&panel=flow`);
+test('a panel and another language load after Retry', { tag: '@sweep-only' }, async ({ page, servePage }) => {
+  const server = await servePage(CACHING);
+  const retryPanel = await failDownloads(page, server, /assets\/watched-panels-/);
+  await page.goto(`${server.address}?lang=en#/1/${healthy()}&panel=flow`);
   await retryPanel();
   await expect(page.locator('.flow')).toBeVisible();
   await expectProgress(page);
-  const retryStrings = await failDownloads(page, /assets\/ko-/);
+  const retryStrings = await failDownloads(page, server, /assets\/ko-/);
   await runPaletteAction(page, '한국어');
   await retryStrings();
   await expect(page.locator('html')).toHaveAttribute('lang', 'ko');

@@ -10,6 +10,8 @@ export interface PageServer {
   readonly served: readonly { readonly path: string; readonly body: string | Buffer }[];
   /** Serves a modified file from now on, as after a new deployment. */
   change(path: string, how: (text: string) => string): void;
+  /** Drops the connection of every request for these files, until it is called with null. */
+  withhold(files: RegExp | null): void;
   close(): void;
 }
 
@@ -45,6 +47,7 @@ export async function startPageServer(options: PageServerOptions): Promise<PageS
   const served: PageServer['served'][number][] = [];
   const injected = new Set<string>();
   const changes = new Map<string, (text: string) => string>();
+  let withheld: RegExp | null = null;
   const respond = async (path: string): Promise<{ readonly type: string; readonly body: string | Buffer }> => {
     if (!path.startsWith(folder)) throw new Error(`no file at ${path}`);
     const file = normalize(`/${path.slice(folder.length)}`.replace(/\/$/, '/index.html'));
@@ -59,6 +62,7 @@ export async function startPageServer(options: PageServerOptions): Promise<PageS
   };
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
+    if (withheld?.test(pathname) === true) return void response.destroy();
     if (redirectsIndex && pathname === `${folder}index.html`)
       return void response.writeHead(308, { location: folder }).end();
     respond(pathname).then(
@@ -74,6 +78,7 @@ export async function startPageServer(options: PageServerOptions): Promise<PageS
     address: `http://localhost:${(server.address() as AddressInfo).port}${folder}`,
     served,
     change: (path, how) => void changes.set(path, how),
+    withhold: (files) => void (withheld = files),
     close: () => {
       server.close();
       server.closeAllConnections();

@@ -41,9 +41,7 @@ test('the stills of the loading screen show the first screen', async ({ page }) 
 async function takeStill(page: Page, theme: string): Promise<Buffer> {
   const clip = await page.evaluate((name) => {
     document.documentElement.dataset['theme'] = name;
-    const [stage, main] = ['.stage-frame', 'main'].map((part) =>
-      document.querySelector(part)?.getBoundingClientRect(),
-    );
+    const [stage, main] = ['.stage-frame', 'main'].map((part) => document.querySelector(part)?.getBoundingClientRect());
     if (stage === undefined || main === undefined) throw new Error('expected the stage');
     return { x: 0, y: stage.top, width: innerWidth, height: Math.min(stage.bottom, main.bottom) - stage.top };
   }, theme);

@@ -63,8 +63,6 @@ export class RetriedWorker implements WorkerHandle {
 
   #afterRetry(reason: string, retry: () => void): void {
     if (this.#isTerminated) return;
-    waitForRetry(reason)
-      .then(() => (this.#isTerminated ? undefined : retry()))
-      .catch(reportError);
+    void waitForRetry(reason).then(() => (this.#isTerminated ? undefined : retry()));
   }
 }

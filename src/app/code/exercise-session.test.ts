@@ -5,7 +5,7 @@ import { startingCode } from '../../lessons/code/exercise-code.ts';
 import { openedExercise } from '../../testing/exercise-run.ts';
 import { fixtureSession } from '../../testing/fixtures/fixture-session.ts';
 import type { Searcher } from '../break-it/search-pool.ts';
-import { startPlayground } from '../playground.ts';
+import { startPlayground, type Playground } from '../playground.ts';
 import { ExerciseSession } from './exercise-session.ts';
 
 const PASSED: CaseResult = {
@@ -112,4 +112,30 @@ test('plays a case up to its end, and restarts without it', async () => {
   expect(playground.restartInPlace()).toBe(true);
   await vi.waitFor(() => expect(replays).toHaveLength(2));
   expect(replays[1]?.commands).not.toContainEqual({ atMs: 20_000, command: CRASH });
+});
+
+function startMachines({ store }: Playground): void {
+  store.setState(({ status }) => ({ status: status && { ...status, host: 'workers' } }));
+}
+
+test('warms the Workers up once the run has its machines, and shows no result of that', async () => {
+  const played: number[] = [];
+  const { session, playground, onPassed } = open((index) => Promise.resolve(PASSED).finally(() => played.push(index)));
+  await new Promise((resolve) => setTimeout(resolve));
+  expect(played).toEqual([]);
+  startMachines(playground);
+  startMachines(playground);
+  await new Promise((resolve) => setTimeout(resolve));
+  expect(played).toEqual([0, 0, 1, 1, 2, 2, 3, 3, 4, 4]);
+  expect(session.state.check.phase).toBe('none');
+  expect(onPassed).not.toHaveBeenCalled();
+});
+
+test('a check ends the warm-up, and keeps its Workers', async () => {
+  const played: number[] = [];
+  const { session, playground, terminate } = open((index) => Promise.resolve(PASSED).finally(() => played.push(index)));
+  startMachines(playground);
+  await session.check();
+  expect(played).toEqual([0, 1, 2, 3, 4]);
+  expect(terminate).not.toHaveBeenCalled();
 });

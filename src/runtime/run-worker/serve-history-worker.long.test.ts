@@ -7,7 +7,6 @@ import type { FromViewPort, ToViewPort } from '../api/messages.ts';
 import { commandsUpToOpening } from '../api/script.ts';
 import { serveHistoryWorker } from '../history-worker/serve-history-worker.ts';
 import { invariantIdsOf } from '../../projection/cluster/project.ts';
-import { NOT_STARTED } from '../workers/not-started.ts';
 
 vi.mock('@hpcc-js/wasm-zstd', () => ({ Zstd: { load: () => Promise.reject(new Error('no network')) } }));
 
@@ -98,10 +97,10 @@ test('sends historical samples to an idle page without blocking other requests',
   expect(types.indexOf('fileContents')).toBeLessThan(types.indexOf('metrics'));
 });
 
-test('crashes if zstd cannot be loaded, so that the page can replace it', async () => {
+test('crashes if zstd cannot be loaded and nobody can press Retry', async () => {
   const history = newHistory();
   await history.begin().open('#/1/compression-race?t=3s');
-  expect(history.deaths).toEqual([new Error(NOT_STARTED, { cause: new Error('no network') })]);
+  expect(history.deaths).toEqual([new Error('no network')]);
 });
 
 test('a past moment of a long run is shown with its invariants and losses', async () => {

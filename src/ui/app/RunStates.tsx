@@ -15,6 +15,7 @@ import { copyText } from '../interactions/copy-text.ts';
 import { useGuard } from '../components/use-guard.ts';
 import { unreadableFile } from '../components/unreadable-file.ts';
 import { UpdateOffer } from '../components/UpdateOffer.tsx';
+import { SHORT_LINK_HEAD } from '../../lessons/short-link.ts';
 
 export function Loading() {
   const strings = useStrings();
@@ -127,6 +128,12 @@ export function InvalidLink({ refusal: rejection }: { readonly refusal: LinkErro
         <pre lang="en">{rejection.reason}</pre>
         <UpdateOffer />
         <div className="actions">
+          {/* A short link names a file, whose download may have failed. The address still has that link. */}
+          {window.location.hash.startsWith(SHORT_LINK_HEAD) ? (
+            <button type="button" className="btn" onClick={() => window.location.reload()}>
+              {strings.states.retry}
+            </button>
+          ) : null}
           <button type="button" className="btn pri" onClick={() => playground.dismissLink()}>
             {strings.states.runBehind}
           </button>

@@ -25,7 +25,7 @@ export function lazyComponent<Props extends object>(
   function Part(props: Props) {
     const [Shown, setShown] = useState(() => Loaded);
     useEffect(() => {
-      if (Shown === null) load().then(() => setShown(() => Loaded), reportError);
+      if (Shown === null) void load().then(() => setShown(() => Loaded));
     }, [Shown]);
     const Rendered = Shown ?? Fallback;
     return Rendered === undefined ? null : <Rendered {...props} />;

@@ -38,7 +38,7 @@ export function StringsProvider({ children }: { readonly children: ReactNode }) 
   const language = usePlayground((state) => state.preferences.language);
   const [, setArrived] = useState<Language | null>(null);
   useEffect(() => {
-    loadStrings(language).then(() => setArrived(language), reportError);
+    void loadStrings(language).then(() => setArrived(language));
   }, [language]);
   const strings = stringsOf(language);
   if (strings === null) return null;

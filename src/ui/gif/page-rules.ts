@@ -1,3 +1,4 @@
+import { download } from '../../downloads/download.ts';
 export interface PageRule {
   readonly text: string;
   /** For each of its selectors, the classes without which it matches nothing. */
@@ -14,9 +15,11 @@ async function sourceOf({ href, ownerNode }: CSSStyleSheet): Promise<string> {
   if (href === null) return ownerNode?.textContent ?? '';
   // A sheet from elsewhere belongs to a browser extension.
   if (new URL(href).origin !== location.origin) return '';
-  const response = await fetch(href, { cache: 'force-cache' });
-  if (!response.ok) throw new Error(`${href}: HTTP ${response.status}`);
-  return response.text();
+  return download(async () => {
+    const response = await fetch(href, { cache: 'force-cache' });
+    if (!response.ok) throw new Error(`${href}: HTTP ${response.status}`);
+    return response.text();
+  });
 }
 
 function neededClassesOf(selectors: string): PageRule['neededClasses'] {

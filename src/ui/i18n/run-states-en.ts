@@ -56,6 +56,7 @@ export const runStatesEn = {
   copyLink: 'Copy the link',
   crashed: 'The page crashed',
   crashedHint: 'Your run is saved. Reload to continue.',
+  retry: 'Retry',
   reload: 'Reload',
   refusedCommand: 'Rejected',
   dismiss: 'Dismiss',

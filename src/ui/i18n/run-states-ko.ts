@@ -55,6 +55,7 @@ export const runStatesKo: Dictionary['states'] = {
   copyLink: '링크 복사',
   crashed: '페이지에 문제가 생겼습니다',
   crashedHint: '실행은 남아 있습니다. 새로 고치면 이어집니다.',
+  retry: '다시 시도',
   reload: '새로 고침',
   refusedCommand: '거부됨',
   dismiss: '닫기',
