@@ -161,3 +161,14 @@ test('a panel and another language load after Retry', { tag: '@sweep-only' }, as
   await retryStrings();
   await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
 });
+
+test('the search of Help works after Retry', async ({ page, servePage }) => {
+  const server = await servePage(CACHING);
+  await page.goto(`${server.address}help/index.html`);
+  server.withhold(/learn\/stage/);
+  await page.getByRole('searchbox').fill('high watermark');
+  await expect(button(page, 'Retry')).toBeVisible();
+  server.withhold(null);
+  await button(page, 'Retry').click();
+  await expect(page.locator('.results a').first()).toBeVisible();
+});

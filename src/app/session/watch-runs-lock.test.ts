@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { RUNS_DATABASE } from '../../runtime/storage/runs-contract.ts';
 import { FREE_POLLS, POLL_INTERVAL_MS, watchRunsLock } from './watch-runs-lock.ts';
-import { RUNS_DATABASE } from '../../runtime/api/runs-database.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,5 +1,5 @@
+import { RUNS_DATABASE } from '../../runtime/storage/runs-contract.ts';
 import type { WatchRunsLock } from './storage-wait.ts';
-import { RUNS_DATABASE } from '../../runtime/api/runs-database.ts';
 
 export const POLL_INTERVAL_MS = 1000;
 /** A tab that reloads or opens another run releases the lock for a moment, and must get it back. */

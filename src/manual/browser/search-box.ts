@@ -10,6 +10,7 @@ export function addSearchBox(strings: typeof manualEn): void {
   const status = element('p', { role: 'status' });
   const list = element('ul', {});
   const results = element('div', { className: 'results', hidden: true }, status, list);
+  const retry = element('button', { type: 'button' }, strings.retry);
   box.append(input, results);
   let loading: Promise<Search> | undefined;
   const update = async (): Promise<void> => {
@@ -20,10 +21,17 @@ export function addSearchBox(strings: typeof manualEn): void {
       status.textContent = strings.results(found.length);
       list.replaceChildren(...found.map(resultItem));
     } catch (error) {
-      status.textContent = strings.searchFailed;
+      loading = undefined;
+      status.replaceChildren(`${strings.searchFailed} `, retry);
       reportError(error);
     }
   };
+  // The input loads the index when it gets the focus. The click must not close the results.
+  retry.addEventListener('click', (event) => {
+    event.stopPropagation();
+    input.blur();
+    input.focus();
+  });
   for (const type of ['input', 'focus']) input.addEventListener(type, () => void update());
   box.addEventListener('keydown', (event) => {
     if (event.isComposing) return;

@@ -6,7 +6,8 @@ export const manualEn = {
   search: 'Search the manual',
   searching: 'Searching…',
   results: (count: number): string => `${count} ${count === 1 ? 'result' : 'results'}`,
-  searchFailed: 'The manual could not be loaded for the search. Check your connection, and reload this page.',
+  searchFailed: 'The manual could not be loaded for the search. Check your connection.',
+  retry: 'Retry',
   replay: 'Play from the start',
   openFigure: 'Try it in Highwater',
 };

@@ -8,7 +8,8 @@ export const manualKo: typeof manualEn = {
   search: '설명서 검색',
   searching: '검색 중…',
   results: (count) => `검색 결과 ${count}개`,
-  searchFailed: '검색할 설명서를 불러오지 못했습니다. 네트워크 연결을 확인하고 페이지를 새로 고치세요.',
+  searchFailed: '검색할 설명서를 불러오지 못했습니다. 네트워크 연결을 확인하세요.',
+  retry: '다시 시도',
   replay: '처음부터 재생',
   openFigure: 'Highwater에서 직접 해 보기',
 };

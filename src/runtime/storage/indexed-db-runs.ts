@@ -6,6 +6,7 @@ import { openDatabase, type WatchedDatabase } from './open-database.ts';
 import {
   FIRST_BRANCH,
   INITIAL_OPEN_BRANCH,
+  RUNS_DATABASE,
   assertConsecutiveIds,
   type BranchInfo,
   type BranchOfRun,
@@ -19,7 +20,6 @@ import {
   type StoredRun,
 } from './runs-contract.ts';
 import { SerialQueue } from './serial-queue.ts';
-import { RUNS_DATABASE } from '../api/runs-database.ts';
 
 const SCHEMA_VERSION = 1;
 

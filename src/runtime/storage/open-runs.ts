@@ -1,9 +1,14 @@
 import { openIndexedDbRuns } from './indexed-db-runs.ts';
 import { destroyDatabase } from './indexed-db-disk.ts';
 import type { OpenResult, StorageFailure } from './contract.ts';
-import { type RunId, type RunsStore, machineDatabaseName, MACHINE_DATABASE_PREFIX } from './runs-contract.ts';
+import {
+  type RunId,
+  type RunsStore,
+  machineDatabaseName,
+  MACHINE_DATABASE_PREFIX,
+  RUNS_DATABASE,
+} from './runs-contract.ts';
 import { toStorageFailure } from './storage-failure.ts';
-import { RUNS_DATABASE } from '../api/runs-database.ts';
 
 /** The part of the Web Locks API that is used. */
 export interface Locks {

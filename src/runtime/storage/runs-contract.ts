@@ -143,4 +143,6 @@ export function machineDatabaseName(run: RunId, host: string, disks = 0): string
   return `${MACHINE_DATABASE_PREFIX}${run}-${disks === 0 ? '' : `${disks}/`}${host}`;
 }
 
+/** The name of the runs database, and of the Web Lock that gives it to one tab. */
+export const RUNS_DATABASE = 'highwater-runs';
 export const MACHINE_DATABASE_PREFIX = 'highwater-run-';

@@ -5,6 +5,7 @@ import { useLocalize } from '../lessons/use-lesson.ts';
 import { openEntry } from './open-entry.ts';
 import type { Search } from './search-course.ts';
 import type { SearchItem } from './search-items.ts';
+import { download } from '../../downloads/download.ts';
 
 const NOT_LOADED: ReturnType<Search> = { items: [], isUnknownError: false };
 
@@ -14,16 +15,12 @@ export function CourseSearch({ input }: { readonly input: RefObject<HTMLInputEle
   const list = useRef<HTMLUListElement>(null);
   const [text, setText] = useState('');
   const [search, setSearch] = useState<Search | null>(null);
-  const [loadStatus, setLoadStatus] = useState(strings.searching);
   const query = text.trim();
   const { items: found, isUnknownError } = useMemo(() => search?.(query) ?? NOT_LOADED, [search, query]);
   const load = (): void =>
-    void import('./search-course.ts')
+    void download(() => import('./search-course.ts'))
       .then(({ loadSearch }) => loadSearch())
-      .then(
-        (loaded) => setSearch(() => loaded),
-        (error: unknown) => setLoadStatus(strings.searchFailed(String(error))),
-      );
+      .then((loaded) => setSearch(() => loaded));
   const onKeyDown = (event: KeyboardEvent): void => {
     // These keys also end a syllable in a Korean input method.
     if (event.nativeEvent.isComposing || text === '') return;
@@ -60,7 +57,7 @@ export function CourseSearch({ input }: { readonly input: RefObject<HTMLInputEle
       {query === '' ? null : (
         <div className="course-card course-results" tabIndex={-1}>
           <p role="status" className={isUnknownError || found.length === 0 ? undefined : 'sr-only'}>
-            {search === null ? loadStatus : isUnknownError ? strings.unknownError : summary}
+            {search === null ? strings.searching : isUnknownError ? strings.unknownError : summary}
           </p>
           <ul ref={list}>
             {found.map((item) => (

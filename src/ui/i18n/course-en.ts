@@ -27,7 +27,6 @@ export const courseEn = {
   search: 'Search the course',
   searchHint: 'Type a question or a config, or paste an error',
   searching: 'Searching…',
-  searchFailed: (reason: string) => `The search could not be loaded. Reload the page. (${reason})`,
   nothingFound: 'Nothing matches. Try other words, or the name of the exception.',
   unknownError:
     'Highwater does not know this error. Search the web for its exact message, or type a few words about your problem here.',

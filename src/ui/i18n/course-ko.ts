@@ -28,7 +28,6 @@ export const courseKo: typeof courseEn = {
   search: '코스 검색',
   searchHint: '질문, 설정 이름, 오류 메시지로 검색',
   searching: '검색 중…',
-  searchFailed: (reason) => `검색을 불러오지 못했습니다. 페이지를 새로 고치세요. (${reason})`,
   nothingFound: '결과가 없습니다. 다른 단어나 예외 이름으로 검색해 보세요.',
   unknownError:
     'Highwater가 모르는 오류입니다. 오류 메시지 그대로 웹에서 검색하거나, 겪고 있는 문제를 여기에 몇 단어로 입력해 보세요.',

@@ -110,7 +110,7 @@ export const partitionsKo: typeof partitionsEn = {
     name: (id) => `그룹 ${id}`,
     paused: (count) => `${count}개 일시 정지`,
     shareName: (id) => `공유 그룹 ${id}`,
-    shareNote: '공유 컨슈머에는 읽는 위치가 없습니다. 레코드별 상태는 파티션 화면에 나옵니다.',
+    shareNote: '공유 컨슈머에는 읽는 위치가 없습니다. 레코드별 상태는 파티션 보기에 나옵니다.',
     none: '그룹 없음',
     members: (count) => `멤버 ${count}개`,
     rebalancing: '리밸런싱 중…',

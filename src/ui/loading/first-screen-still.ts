@@ -1,5 +1,5 @@
 import type { Preferences } from '../../app/store/playground-store.ts';
-import { RUNS_DATABASE } from '../../runtime/api/runs-database.ts';
+import { mayHaveStoredRun } from '../../app/session/may-have-stored-run.ts';
 
 export type StillLayout = 'wide' | 'phone';
 
@@ -17,13 +17,4 @@ export async function opensFirstScreen(
   if (hash !== '' || query.has('embed') || query.has('handout')) return false;
   if (mode === 'zookeeper' || level === 'detailed' || projector === true) return false;
   return !(await mayHaveStoredRun());
-}
-
-async function mayHaveStoredRun(): Promise<boolean> {
-  try {
-    return (await indexedDB.databases()).some(({ name }) => name === RUNS_DATABASE);
-  } catch (error) {
-    // A browser that blocks storage has no run to resume. One that cannot list its databases may have.
-    return !(error instanceof DOMException);
-  }
 }
