@@ -39,7 +39,7 @@ function openedAt(hash: string, runId: number | null = null, hasCrashed = false)
     workers.push(worker as unknown as Worker);
     const view = new MessageChannel();
     views.push(view.port2);
-    return { run: worker as unknown as Worker, conductor: new MessageChannel().port1, view: view.port1 };
+    return { run: worker, conductor: new MessageChannel().port1, view: view.port1 };
   };
   const session = liveSession({
     persistsRuns: true,

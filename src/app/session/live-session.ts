@@ -152,8 +152,7 @@ export function liveSession(browser: BrowserEnvironment): Session {
       historyPort: workers.conductor,
       inMemory,
       lockGraceMs: heldLock(environment, lastStatus) ? OWN_LOCK_GRACE_MS : undefined,
-      playsThroughCaptions: environment.playsThroughCaptions === true,
-      sharesWorker: environment.sharesWorker === true,
+      ...embedOptionsOf(environment),
     });
     time.timeTravel.forget();
     frames.wake();
@@ -252,6 +251,12 @@ function runOpeners(
     start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) }, null);
   };
   return { begin, openRun, reopenRun };
+}
+
+type EmbedOptions = Required<Pick<BrowserEnvironment, 'playsThroughCaptions' | 'sharesWorker'>>;
+
+function embedOptionsOf({ playsThroughCaptions = false, sharesWorker = false }: BrowserEnvironment): EmbedOptions {
+  return { playsThroughCaptions, sharesWorker };
 }
 
 /** Returns whether this tab had the stored runs, in its previous run or before the page was loaded. */
