@@ -3,7 +3,6 @@ import { CLOSE_UPS, type CloseUp } from '../scenario/links/view-state.ts';
 import type { Lesson } from './format/lesson.ts';
 import type { LessonText } from './texts.ts';
 import { SUBJECTS, type Subject } from './format/subjects.ts';
-import type { Concept } from './format/concepts.ts';
 import type { ActionKind } from './format/action-kinds.ts';
 import { levelsOf } from './format/stage-look.ts';
 import { hasPrediction } from './format/lesson-json.ts';
@@ -20,7 +19,7 @@ export interface Revealed extends Readonly<Record<Subject, boolean>> {
   readonly addsPartitions: boolean;
   readonly addsReaders: boolean;
   /** The concepts that a beginner has met so far, or null if the lesson assumes all. */
-  readonly taught: readonly Concept[] | null;
+  readonly taught: readonly string[] | null;
 }
 
 const ADD_DIALOGS = [

@@ -128,6 +128,11 @@ export function isTaught(state: PlaygroundState, concept: string): boolean {
   return taughtConcepts(state)?.includes(concept) ?? true;
 }
 
+/** Returns whether this is an embed that shows only the parts that its URL names. Unlike a lesson, it never adds any. */
+export function isFigure({ uiState }: PlaygroundState): boolean {
+  return uiState.isBareEmbed && uiState.revealed !== null;
+}
+
 /** Returns whether the stage draws plain logs in place of its levels, as it does until groups are taught. */
 export function showsPlainLogs(state: PlaygroundState): boolean {
   return !isTaught(state, 'consumerGroup');

@@ -1,4 +1,5 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { setUiState } from '../../app/store/playground-store.ts';
 import { isTimeAdvancing } from '../../app/store/selectors.ts';
 import { showsLoad } from '../../app/store/under-load.ts';
 import { Icon } from '../components/Icon.tsx';
@@ -15,6 +16,9 @@ import { usePageAttributes } from './Page.tsx';
 import { usePage, usePlayground, useStrings } from '../context/playground-context.tsx';
 import { Failed, InvalidLink, Loading } from './RunStates.tsx';
 import { ExpandedFlow } from '../panels/frame/parts.ts';
+import { useUntaught } from '../lessons/use-untaught.ts';
+import { figureOf, type Figure } from './figure.ts';
+import '../theme/figure.css';
 
 /** `none` shows only the stage and narration. `minimal` adds play, pause, the time and a link to the full page. */
 export type EmbedControls = 'none' | 'minimal';
@@ -24,6 +28,7 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
   useShortcuts('embedded');
   usePageAttributes();
   useAutoplay(controls === 'none');
+  const figure = useFigure();
   const isLoading = usePlayground((state) => state.phase === 'loading');
   const failure = usePlayground((state) => state.failure);
   const linkError = usePlayground((state) => state.linkError);
@@ -34,9 +39,9 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
   return (
     <>
       <StageDefs />
-      <div className="embed">
+      <div className="embed" data-shown={figure?.shown.join(' ')}>
         <header className="embed-head">
-          <CaptionOrNarrator />
+          {figure === null ? <CaptionOrNarrator /> : figure.shown.includes('headline') ? <Narrator isEmbedded /> : null}
         </header>
         <main className="main">{view === 'flow' ? <ExpandedFlow hasHeading={false} /> : <Stage isEmbedded />}</main>
         {isUnderLoad ? <SlowNote /> : null}
@@ -56,6 +61,19 @@ export function EmbedPage({ controls }: { readonly controls: EmbedControls }) {
       <Notices />
     </>
   );
+}
+
+/** Limits the stage to the parts of the URL's figure, in the way that a lesson does. */
+function useFigure(): Figure | null {
+  const { store } = usePage().playground;
+  const [figure] = useState(() => figureOf(new URLSearchParams(window.location.search)));
+  // Opening a run resets the UI state.
+  const showsAll = usePlayground(({ uiState }) => uiState.revealed === null);
+  useLayoutEffect(() => {
+    if (figure !== null && showsAll) setUiState(store, { revealed: figure.revealed });
+  }, [store, figure, showsAll]);
+  useUntaught();
+  return figure;
 }
 
 /** A story's caption takes the narrator's place, because a small frame has no height for both. */

@@ -4,6 +4,8 @@ import { Icon } from './Icon.tsx';
 import type { IconName } from './icons.ts';
 import { useGuard } from './use-guard.ts';
 import type { ControlAction } from '../../app/store/playground-store.ts';
+import { isFigure } from '../../app/store/selectors.ts';
+import { usePlayground } from '../context/playground-context.tsx';
 
 export interface MenuAction {
   readonly text: string;
@@ -36,9 +38,11 @@ interface ActionMenuProps {
 /** A button with a menu. Arrow keys move, Enter selects, and Escape or an outside click closes it. */
 export function ActionMenu({ className, label, actions, opens = 'down', onOpen, trigger, children }: ActionMenuProps) {
   const guard = useGuard();
+  // A figure has no menus, so the button is only a label there.
+  const isLabel = usePlayground(isFigure);
   const isForbidden = actions.every(({ does }) => 'title' in guard(does));
   return (
-    <Menu.Root modal={false} onOpenChange={(isOpen) => (isOpen ? onOpen?.() : undefined)}>
+    <Menu.Root disabled={isLabel} modal={false} onOpenChange={(isOpen) => (isOpen ? onOpen?.() : undefined)}>
       <Menu.Trigger
         {...trigger}
         className={className}

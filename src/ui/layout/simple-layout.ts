@@ -29,6 +29,8 @@ export interface SimpleInput {
   readonly zoneRows?: number;
   /** A list of consumers needs a wider column. */
   readonly hasSeveralConsumers?: boolean;
+  /** The parts that will never be drawn, and so need no space. */
+  readonly omitted?: Readonly<Record<'producer' | 'consumer' | 'strip', boolean>> | undefined;
 }
 
 /** The geometry of the Replicas view. All coordinates are relative to the top left corner of the scene. */
@@ -104,12 +106,15 @@ function sideBySide(input: SimpleInput): SimpleLayout {
   const footer = footerOf(row.followerWidth);
   const footerHeight = FOOTER_HEIGHTS[footer] + detailsHeightOf(input, footer);
   const replicaCount = brokers.filter(({ hasReplica }) => hasReplica).length;
-  const linkCount = 2 + clamp(replicaCount - 1, 0, 2);
+  // The rows of omitted clients keep their indexes, but lie above the scene.
+  const skipped = input.omitted?.producer === true ? 1 + Number(input.omitted.consumer) : 0;
+  const linkCount = 2 - skipped + clamp(replicaCount - 1, 0, 2);
   const zoneHeight = input.zoneRows === undefined ? 0 : zoneFooterHeight(input.zoneRows, row.followerWidth);
   const isSmall = form === 'small';
   const cardsTop = isSmall ? SMALL.menuHeight + 4 : 2;
   // The labels of a small embed also use the gap above the strip.
-  const stripHeight = isSmall ? SMALL.labelsHeight - TIGHT.controlGap : STRIP_HEIGHT;
+  const hasStrip = !isSmall && input.omitted?.strip !== true;
+  const stripHeight = isSmall ? SMALL.labelsHeight - TIGHT.controlGap : hasStrip ? STRIP_HEIGHT : 0;
   const fixed = cardsTop + 2 * CARD_PADDING + footerHeight + stripHeight + zoneHeight;
   const heightOf = (sizes: typeof TIGHT | typeof ROOMY): number =>
     linkCount * sizes.linkRow + sizes.controlGap + sizes.tank;
@@ -120,15 +125,15 @@ function sideBySide(input: SimpleInput): SimpleLayout {
   const hasCaption = ease > 0.4 && !isSmall;
   // The links' rows grow first, until labels in adjacent rows no longer touch, and the gap above the strip grows last.
   const linkRow = Math.max(eased('linkRow', ease), Math.min(LABEL_HEIGHT, eased('linkRow', 2 * ease)));
-  const [controlGap, caption] = [eased('controlGap', isSmall ? 0 : ease ** 2), hasCaption ? CAPTION_HEIGHT : 0];
+  const [controlGap, caption] = [eased('controlGap', hasStrip ? ease ** 2 : 0), hasCaption ? CAPTION_HEIGHT : 0];
   const tankHeight = clamp(
     input.height - fixed - caption - linkCount * linkRow - controlGap,
     TIGHT.tank,
     MAX_TANK_HEIGHT,
   );
   const linkRows = Array.from(
-    { length: linkCount },
-    (_, i) => cardsTop + 2 + caption + Math.round((i + 0.5) * linkRow),
+    { length: skipped + linkCount },
+    (_, i) => cardsTop + 2 + caption + Math.round((i - skipped + 0.5) * linkRow),
   );
   const top = cardsTop + CARD_PADDING + caption + linkCount * linkRow;
   const bottom = top + CARD_PADDING + tankHeight + footerHeight;
@@ -167,14 +172,15 @@ function sideBySide(input: SimpleInput): SimpleLayout {
   };
 }
 
-function columnsOf({ width, form, hasSeveralConsumers = false }: SimpleInput) {
+function columnsOf({ width, form, hasSeveralConsumers = false, omitted }: SimpleInput) {
   if (form === 'small') return { producerWidth: 0, consumerWidth: 0, gutterWidth: CARD_PADDING, lead: CARD_PADDING };
   const isRoomy = width >= 1150;
   const minListWidth = hasSeveralConsumers ? 196 : 0;
   const share = (part: number, min: number, max: number): number => Math.round(clamp(width * part, min, max));
+  const producerWidth = form === 'wide' ? share(0.162, 148, 250) : Math.max(minListWidth, share(0.26, 148, 204));
   return {
-    producerWidth: form === 'wide' ? share(0.162, 148, 250) : Math.max(minListWidth, share(0.26, 148, 204)),
-    consumerWidth: form === 'wide' ? Math.max(minListWidth, share(0.136, 140, 230)) : 0,
+    producerWidth: form === 'wide' && omitted?.producer === true ? 0 : producerWidth,
+    consumerWidth: form === 'wide' && omitted?.consumer !== true ? Math.max(minListWidth, share(0.136, 140, 230)) : 0,
     gutterWidth: isRoomy ? 116 : 92,
     /** The space between the producer's column and the first card. */
     lead: isRoomy ? 26 : form === 'medium' ? 22 : 16,
@@ -268,7 +274,7 @@ function stacked(input: SimpleInput): SimpleLayout {
   const heights = brokers.map(({ hasReplica }) => (hasReplica ? tankHeight + 2 * CARD_PADDING : STACKED.emptyHeight));
   const topOf = (i: number): number => heights.slice(0, i).reduce((y, height) => y + height + STACKED.gap, STACKED_TOP);
   const gutter = { x, y: topOf(brokers.length) - 4, width: cardWidth, height: STACKED.tabHeight };
-  const stripHeight = STRIP_HEIGHT + brokers.length * STACKED.sessionHeight + 4;
+  const stripHeight = input.omitted?.strip === true ? 0 : STRIP_HEIGHT + brokers.length * STACKED.sessionHeight + 4;
   const strip = { x, y: bottomOf(gutter) + 14, width: width - x, height: stripHeight };
   const cards = brokers.map((broker, i): SimpleCard => {
     const box = { x, y: topOf(i), width: cardWidth, height: heights[i] ?? 0 };

@@ -50,10 +50,15 @@ function Narration({ stage, source, offer, isEmbedded = false, onStartCourse }: 
   const isSending = usePlayground((state) => state.isSending);
   const welcome = usePlayground(showsPartitions) ? strings.application.welcome : strings.welcome;
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
+  const taughtSentences = (text: string): string =>
+    text
+      .split(/(?<=\.) /)
+      .filter(hasOnlyTaughtTerms)
+      .join(' ');
   if (isEmbedded)
     return (
       <div className="narrator">
-        <ReportLines headline={report.headline} claim={report.claim} emphasis={report.emphasis} />
+        <ReportLines headline={taughtSentences(report.headline)} claim={report.claim} emphasis={report.emphasis} />
       </div>
     );
   if (stage === 'logs' || stage === 'network')
@@ -73,10 +78,7 @@ function Narration({ stage, source, offer, isEmbedded = false, onStartCourse }: 
   const showsWelcome =
     stage === 'cluster' && (progress === 'untouched' || (progress === 'sent' && report.priority === 'background'));
   const texts = showsWelcome ? welcome : report;
-  const headline = texts.headline
-    .split(/(?<=\.) /)
-    .filter(hasOnlyTaughtTerms)
-    .join(' ');
+  const headline = taughtSentences(texts.headline);
   const detail = hasOnlyTaughtTerms(`${texts.headline} ${texts.detail}`) ? texts.detail : '';
   return (
     <div className={showsWelcome ? 'narrator large welcome' : 'narrator large'}>

@@ -63,7 +63,13 @@ function Scene({ root, size, isEmbedded }: SceneProps) {
       {frame.load === null ? null : (
         <div className="load-charts-place" style={boxStyle(frame.load.charts)}>
           <LoadCharts
-            form={frame.form !== 'desktop' ? frame.form : frame.load.charts.width < 1100 ? 'narrow' : 'wide'}
+            form={
+              frame.load.chartsForm !== 'desktop'
+                ? frame.load.chartsForm
+                : frame.load.charts.width < 1100
+                  ? 'narrow'
+                  : 'wide'
+            }
           />
         </div>
       )}

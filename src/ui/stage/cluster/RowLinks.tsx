@@ -34,6 +34,7 @@ export const RowLinks = memo(function RowLinks({ scene, root }: RowLinksProps) {
   const capacity = usePlayground(({ view }) => view.run.hardware?.networkBytesPerSecond);
   const rateOf = (link: RowLink) => rateOfLink(rates, scene, link);
   const ends = useClientEnds(root, scene.frame, links);
+  const hasBothEnds = ({ role, host }: RowLink): boolean => role === 'follower' || ends.has(`${role} ${host}`);
   const route = useCallback(
     (message: StoryMessage) => routeMessage(scene, ends, store.getState().view, message),
     [scene, ends, store],
@@ -60,7 +61,7 @@ export const RowLinks = memo(function RowLinks({ scene, root }: RowLinksProps) {
       {scene.frame.load === null ? (
         <StoryMessages route={route} />
       ) : hasRoomForRates(scene.plan) ? (
-        <LinkRates scene={scene} links={links.flatMap((link) => ({ link, rate: rateOf(link) }))} />
+        <LinkRates scene={scene} links={links.filter(hasBothEnds).map((link) => ({ link, rate: rateOf(link) }))} />
       ) : null}
     </>
   );

@@ -11,6 +11,7 @@ export interface GridBroker {
 export interface FrameInput {
   readonly size: Size;
   readonly isEmbedded: boolean;
+  readonly isFigure?: boolean;
   readonly brokers: readonly GridBroker[];
   /** The number of characters in the longest partition name. */
   readonly nameLength: number;
@@ -52,6 +53,7 @@ export interface LoadFrame {
   /** With `busiest`, each broker has room for only one gauge. */
   readonly gauges: 'all' | 'busiest';
   readonly charts: Rect;
+  readonly chartsForm: GridFrame['form'];
 }
 
 export interface GridColumn extends GridBroker {
@@ -118,6 +120,7 @@ export function gridFrameOf(input: FrameInput): GridFrame {
   const columnGap = pitch < 80 ? 4 : 8;
   const hasIcons = form === 'phone' || brokers.length >= MIN_MANY_BROKERS || pitch < 86;
   const heads = hasIcons ? 'ids' : form === 'embed' ? 'names' : 'full';
+  const chartsForm = chartsFormOf(input, form);
   const margin = widths.margin + Math.floor((room - pitch * columnCount) / 2);
   const gridX = margin + widths.producers + widths.gutter;
   const gridWidth = size.width - gridX - margin - widths.readers - widths.gutter;
@@ -149,7 +152,8 @@ export function gridFrameOf(input: FrameInput): GridFrame {
     load: isLoaded
       ? {
           gauges: form === 'desktop' ? 'all' : 'busiest',
-          charts: { x: margin, y: rows.stripY, width: size.width - 2 * margin, height: CHARTS_HEIGHTS[form] },
+          charts: { x: margin, y: rows.stripY, width: size.width - 2 * margin, height: CHARTS_HEIGHTS[chartsForm] },
+          chartsForm,
         }
       : null,
   };
@@ -202,23 +206,30 @@ export const GAUGE_HEIGHT = 24;
 const CHARTS_HEIGHTS = { desktop: 120, embed: 28, phone: 170 };
 const GAUGES_HEIGHTS = { desktop: 4 * GAUGE_HEIGHT + 8, embed: 44, phone: 52 };
 
+/** A figure has only the two rates, even on a phone. */
+function chartsFormOf({ isFigure }: FrameInput, form: GridFrame['form']): GridFrame['form'] {
+  return isFigure === true ? 'embed' : form;
+}
+
 function loadedHeightsOf(
-  { size, brokers }: FrameInput,
+  input: FrameInput,
   { form, clients, heads }: Pick<GridFrame, 'form' | 'clients' | 'heads'>,
   columnCount: number,
 ): ReturnType<typeof heightsOf> {
+  const { size, brokers, isFigure = false } = input;
+  const chartsHeight = CHARTS_HEIGHTS[chartsFormOf(input, form)];
   // A phone has a row for the slider, and one for the configs.
-  const top = form === 'phone' ? 96 + FAULTS : clients === 'menus' ? 42 : FAULTS / 2;
+  const top = form === 'phone' ? (isFigure ? 56 : 96 + FAULTS) : clients === 'menus' ? 42 : FAULTS / 2;
   const columnsTop = top + (brokers.some(({ rack }) => rack !== null) ? ZONE_HEAD : 0);
   const rowsTop = columnsTop + (form === 'phone' ? 50 : heads === 'full' ? 62 : 32);
   const gap = 6 + (columnCount < brokers.length ? SCROLLBAR : 0);
   // A phone has the groups, the machines' menu and the legend below the chart.
-  const below = CHARTS_HEIGHTS[form] + (form === 'phone' ? 130 : 4);
-  const rowsHeight = form === 'phone' ? 160 : MIN_ROWS_HEIGHT;
+  const below = chartsHeight + (form !== 'phone' ? 4 : isFigure ? 58 : 130);
+  const rowsHeight = form === 'phone' && !isFigure ? 160 : MIN_ROWS_HEIGHT;
   const height = Math.max(size.height, rowsTop + rowsHeight + GAUGES_HEIGHTS[form] + gap + below);
   const stripY = height - below;
   const bottom = stripY - gap;
-  const readersY = form === 'phone' ? stripY + CHARTS_HEIGHTS.phone + 8 : 2;
+  const readersY = form === 'phone' ? stripY + chartsHeight + 8 : 2;
   const rowsBottom = bottom - GAUGES_HEIGHTS[form];
   return { top, columnsTop, rowsTop, rowsBottom, bottom, stripY, stripHeight: 0, height, producersY: 2, readersY };
 }

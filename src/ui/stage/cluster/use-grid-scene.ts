@@ -10,6 +10,7 @@ import { useHasStrip } from '../simple/ControllerStrip.tsx';
 import { columnsOf, gridFrameOf, wallsOf, type GridBroker, type GridColumn, type GridFrame } from './grid-frame.ts';
 import { linePlanOf, placedLinesOf, scrollToShow, type LinePlan, type PlacedLine } from './grid-lines.ts';
 import { gridBrokers, gridTopics, networkFaults } from './grid-selectors.ts';
+import { isFigure as selectIsFigure } from '../../../app/store/selectors.ts';
 import { selectedRow } from '../../../app/store/cluster-rows.ts';
 
 /** The number of columns and of lines that have been scrolled away. */
@@ -39,11 +40,16 @@ function useGridFrame(size: Size, isEmbedded: boolean, topics: readonly GridTopi
   const sides = usePlayground((state) => networkFaults(state).sides);
   const hasStrip = useHasStrip(usePlayground(selectedRow));
   const isLoaded = usePlayground(({ view }) => view.run.hardware !== undefined);
+  const isFigure = usePlayground(selectIsFigure);
   const nameLength = Math.max(0, ...topics.map(({ keys }) => keys.at(-1)?.length ?? 0));
   return useMemo(() => {
     const walls = wallsOf(brokers, sides);
-    return { brokers, walls, frame: gridFrameOf({ size, isEmbedded, brokers, nameLength, hasStrip, isLoaded, walls }) };
-  }, [size, isEmbedded, brokers, sides, nameLength, hasStrip, isLoaded]);
+    return {
+      brokers,
+      walls,
+      frame: gridFrameOf({ size, isEmbedded, isFigure, brokers, nameLength, hasStrip, isLoaded, walls }),
+    };
+  }, [size, isEmbedded, isFigure, brokers, sides, nameLength, hasStrip, isLoaded]);
 }
 
 /** The columns follow the row that the story selects, and stay in place when the user selects one. */

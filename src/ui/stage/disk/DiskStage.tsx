@@ -1,7 +1,7 @@
 import { memo, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { setUiState } from '../../../app/store/playground-store.ts';
-import { focusPartition } from '../../../app/store/selectors.ts';
+import { focusPartition, isFigure } from '../../../app/store/selectors.ts';
 import { shownDisk } from '../../../app/store/shown-disk.ts';
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
 import { usePage, usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
@@ -34,7 +34,9 @@ export const DiskStage = memo(function DiskStage({ isEmbedded, subject }: Drawin
   const strings = usePanelStrings().disk;
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
-  const frame = useMemo(() => size && diskFrame(size, isEmbedded), [size, isEmbedded]);
+  // A figure has no checkpoint files.
+  const hasFooter = !usePlayground(isFigure);
+  const frame = useMemo(() => size && diskFrame(size, isEmbedded, { hasFooter }), [size, isEmbedded, hasFooter]);
   const columnCount = frame?.columnCount;
   useEffect(
     () => (columnCount === undefined ? undefined : setUiState(store, { diskColumnCount: columnCount })),
@@ -76,7 +78,9 @@ function Scene({ frame }: { readonly frame: DiskFrame }) {
       <Bands scene={scene} />
       <Segments scene={scene} />
       <Batches scene={scene} />
-      <IndexEntries scene={scene} />
+      <div className="sparse-index">
+        <IndexEntries scene={scene} />
+      </div>
       <Transfers scene={scene} />
       <LogMarks scene={scene} />
       <Requests scene={scene} />

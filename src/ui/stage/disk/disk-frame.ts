@@ -73,9 +73,10 @@ const SEGMENT_GAP = 8;
 const PADDING = 6;
 const TILE_GAP = 4;
 
-export function diskFrame({ width, height }: Size, isEmbedded: boolean): DiskFrame {
+export function diskFrame({ width, height }: Size, isEmbedded: boolean, { hasFooter = true } = {}): DiskFrame {
   const form = width < 520 ? 'phone' : isEmbedded && height < 400 ? 'small' : width < 1180 ? 'medium' : 'wide';
-  const m = METRICS[form === 'wide' || form === 'medium' ? 'regular' : form];
+  const metrics = METRICS[form === 'wide' || form === 'medium' ? 'regular' : form];
+  const m = hasFooter || form === 'wide' ? metrics : { ...metrics, footer: 0 };
   const margin = form === 'wide' ? 24 : 8;
   const inner = width - 2 * margin - (form === 'wide' ? CARD_WIDTH + 12 : 0);
   const gutter = form === 'phone' ? 4 : width < 760 ? 104 : 122;

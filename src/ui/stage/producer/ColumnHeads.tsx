@@ -29,9 +29,8 @@ export const ColumnHeads = memo(function ColumnHeads({
 }: ColumnHeadsProps) {
   const { heads, lanes } = usePanelStrings().producer;
   const subject = useSubject({ kind: 'producerEpoch', host });
-  const hasChips = frame.form !== 'small';
   const chips = (names: readonly SettingName[]) =>
-    configs === null || !hasChips
+    configs === null || !frame.hasConfigs
       ? null
       : names.map((name) => (
           <ConfigChip key={name} name={name} host={host} configs={configs} isShort={frame.form !== 'wide'} />

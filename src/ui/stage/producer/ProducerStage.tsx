@@ -1,4 +1,5 @@
 import { memo, useMemo, useRef } from 'react';
+import { isFigure } from '../../../app/store/selectors.ts';
 import { drawnSender, shownSender } from '../../../app/store/shown-producer.ts';
 import { brokerHost } from '../../../engine/metadata/hosts.ts';
 import type { SenderView } from '../../../projection/producer/sender-view.ts';
@@ -60,7 +61,7 @@ function Scene({
 }) {
   const strings = usePanelStrings().producer;
   // The frame keeps its identity while the layout is the same, so that unchanged parts are not rendered again.
-  const content = JSON.stringify(frameContentOf(sender));
+  const content = JSON.stringify({ ...frameContentOf(sender), isFigure: usePlayground(isFigure) });
   const frame = useMemo(
     () => producerFrame(size, JSON.parse(content) as FrameContent, isEmbedded),
     [size, content, isEmbedded],
@@ -108,7 +109,7 @@ function Scene({
         />
       ))}
       <FoldedPartitions box={frame.folded} folded={sender.folded} />
-      <BufferMemory box={frame.memory} host={host} configs={configs} inside={inside} />
+      {frame.memory === null ? null : <BufferMemory box={frame.memory} host={host} configs={configs} inside={inside} />}
       {lanes.map((lane, i) => (
         <RequestLane
           key={lane.brokerId}

@@ -10,6 +10,8 @@ export interface ProducerFrame {
   readonly form: ProducerForm;
   readonly width: number;
   readonly height: number;
+  /** Whether the heads of the columns have room for their configs. */
+  readonly hasConfigs: boolean;
   /** The outline of the producer's process. */
   readonly process: Rect;
   readonly applicationHead: Rect | null;
@@ -20,7 +22,7 @@ export interface ProducerFrame {
   /** One for each row of the view. With no rows, there is one for a note. */
   readonly rows: readonly Rect[];
   readonly folded: Rect | null;
-  readonly memory: Rect;
+  readonly memory: Rect | null;
   readonly lanesHead: Rect;
   readonly lanes: readonly { readonly requests: Rect; readonly broker: Rect }[];
   readonly lanesFoot: Rect | null;
@@ -32,6 +34,8 @@ export interface FrameContent {
   readonly rowCount: number;
   readonly hasFolded: boolean;
   readonly laneRowCounts: readonly number[];
+  /** A figure has only the batches, the requests and the brokers. */
+  readonly isFigure?: boolean;
 }
 
 export function frameContentOf({ rows, folded, lanes }: SenderView): FrameContent {
@@ -59,6 +63,7 @@ const COLUMNS = {
 } as const;
 
 export function producerFrame(size: Size, content: FrameContent, isEmbedded: boolean): ProducerFrame {
+  if (content.isFigure === true && size.width >= 520) return inColumns('small', size, content);
   if (size.width >= 940) return inColumns(size.width >= 1240 ? 'wide' : 'medium', size, content);
   if (size.width >= 830) return inColumns('compact', size, content);
   return isEmbedded && size.width >= 520 ? inColumns('small', size, content) : stacked(size, content);
@@ -72,11 +77,14 @@ function inColumns(form: keyof typeof COLUMNS, { width, height }: Size, content:
   const brokersX = width - margin - brokersWidth;
   const lanesX = brokersX - columns.link - lanesWidth;
   const rowsWidth = lanesX - columns.beforeLanes - rowsX;
-  const top = form === 'small' ? 26 : 66;
+  const { isFigure = false } = content;
+  const hasConfigs = form !== 'small' || isFigure;
+  const top = hasConfigs ? 66 : 26;
+  const footSpace = isFigure ? 0 : FOOT_HEIGHT + GAP;
   const foldedSpace = content.hasFolded ? FOLDED_HEIGHT + GAP : 0;
   const rowWeights = Array.from({ length: Math.max(1, content.rowCount) }, () => 1);
   const bodyHeight = Math.max(
-    Math.min(height, 720) - top - FOOT_HEIGHT - 3 * GAP,
+    Math.min(height, 720) - top - footSpace - 2 * GAP,
     rowWeights.length * ((form === 'small' ? 74 : MIN_ROW_HEIGHT) + GAP) - GAP + foldedSpace,
     content.laneRowCounts.length * (MIN_LANE_HEIGHT + GAP) - GAP,
     form === 'small' ? 0 : APPLICATION_HEIGHT + 110,
@@ -95,8 +103,9 @@ function inColumns(form: keyof typeof COLUMNS, { width, height }: Size, content:
   return {
     form,
     width,
-    height: footY + FOOT_HEIGHT + GAP,
-    process: { x: margin, y: 0, width: lanesX + lanesWidth + PADDING - margin, height: footY + FOOT_HEIGHT + GAP },
+    height: footY + footSpace,
+    hasConfigs,
+    process: { x: margin, y: 0, width: lanesX + lanesWidth + PADDING - margin, height: footY + footSpace },
     applicationHead: left && head(left.x, left.width),
     application: left && { ...left, height: APPLICATION_HEIGHT },
     partitioner: left && {
@@ -108,7 +117,7 @@ function inColumns(form: keyof typeof COLUMNS, { width, height }: Size, content:
     rowsHead: head(rowsX, rowsWidth + columns.beforeLanes - 2),
     rows: divide({ ...body(rowsX, rowsWidth), height: bodyHeight - foldedSpace }, rowWeights),
     folded: content.hasFolded ? band(footY - foldedSpace, FOLDED_HEIGHT)(rowsX, rowsWidth) : null,
-    memory: foot(rowsX, form === 'small' ? lanesX + lanesWidth - rowsX : rowsWidth),
+    memory: isFigure ? null : foot(rowsX, form === 'small' ? lanesX + lanesWidth - rowsX : rowsWidth),
     lanesHead: head(lanesX, lanesWidth + 4),
     lanes: lanes.map((requests) => ({ requests, broker: { ...requests, x: brokersX, width: brokersWidth } })),
     lanesFoot: form === 'small' ? null : foot(lanesX, lanesWidth),
@@ -127,7 +136,10 @@ function divide(column: Rect, weights: readonly number[]): readonly Rect[] {
   return weights.map((_, i) => ({ ...column, y: edgeAt(i), height: edgeAt(i + 1) - edgeAt(i) - GAP }));
 }
 
-function stacked({ width }: Size, { rowCount, hasFolded, laneRowCounts }: FrameContent): ProducerFrame {
+function stacked(
+  { width }: Size,
+  { rowCount, hasFolded, laneRowCounts, isFigure = false }: FrameContent,
+): ProducerFrame {
   const x = 4 + PADDING;
   const inner = width - 2 * x;
   let bottom = 0;
@@ -136,29 +148,32 @@ function stacked({ width }: Size, { rowCount, hasFolded, laneRowCounts }: FrameC
     bottom = bottomOf(box);
     return box;
   };
-  const name = next(FOOT_HEIGHT);
-  const applicationHead = next(FOOT_HEIGHT);
-  const first = next(APPLICATION_HEIGHT);
-  const application = { ...first, width: Math.round(inner * 0.55) };
-  const rowsHead = next(inner >= 350 ? 54 : 86);
+  const unlessFigure = (height: number): Rect | null => (isFigure ? null : next(height));
+  const name = unlessFigure(FOOT_HEIGHT);
+  const applicationHead = unlessFigure(FOOT_HEIGHT);
+  const first = unlessFigure(APPLICATION_HEIGHT);
+  const applicationWidth = Math.round(inner * 0.55);
+  const rowsHead = next(inner >= 350 || isFigure ? 54 : 86);
   const rows = Array.from({ length: Math.max(1, rowCount) }, () => next(rowCount > 1 ? 108 : 150));
   const folded = hasFolded ? next(FOLDED_HEIGHT) : null;
-  const memory = next(inner >= 480 ? FOOT_HEIGHT : 58);
-  const lanesHead = next(54);
+  const memory = unlessFigure(inner >= 480 ? FOOT_HEIGHT : 58);
+  const processHeight = bottom + GAP / 2;
+  const lanesHead = next(isFigure ? 22 : 54);
   const lanes = laneRowCounts.map((count) => {
     const box = next(48 + 64 * Math.max(1, count));
     const requests = { ...box, width: Math.round(inner * 0.52) };
     return { requests, broker: { ...box, x: rightOf(requests) + 30, width: inner - requests.width - 30 } };
   });
-  const [lanesFoot, fault] = [next(FOOT_HEIGHT), next(FOOT_HEIGHT)];
+  const [lanesFoot, fault] = [unlessFigure(FOOT_HEIGHT), unlessFigure(FOOT_HEIGHT)];
   return {
     form: 'stacked',
     width,
     height: bottom + GAP,
-    process: { x: 4, y: 0, width: width - 8, height: bottomOf(memory) + GAP / 2 },
+    hasConfigs: true,
+    process: { x: 4, y: 0, width: width - 8, height: processHeight },
     applicationHead,
-    application,
-    partitioner: { ...first, x: rightOf(application) + GAP, width: inner - application.width - GAP },
+    application: first && { ...first, width: applicationWidth },
+    partitioner: first && { ...first, x: x + applicationWidth + GAP, width: inner - applicationWidth - GAP },
     name,
     rowsHead,
     rows,

@@ -1,6 +1,6 @@
 import { memo, useRef } from 'react';
 import { controllersLevelOf } from '../../../app/store/levels.ts';
-import { brokerByHost, isTaught } from '../../../app/store/selectors.ts';
+import { brokerByHost, isFigure, isTaught } from '../../../app/store/selectors.ts';
 import type { SessionView } from '../../../projection/focus/focus-view.ts';
 import { hasQuorum, type EventView, type PartitionView } from '../../../projection/view.ts';
 import { Icon } from '../../components/Icon.tsx';
@@ -24,13 +24,14 @@ const MIN_GAP_FOR_TEXT = 26;
 /** Returns whether the strip is drawn. A lesson that has not introduced the control plane shows it once it acts. */
 export function useHasStrip(partition: PartitionView | null): boolean {
   return usePlayground(
-    ({ view, uiState }) =>
-      uiState.revealed?.controlPlane !== false ||
-      (partition !== null &&
+    (state) =>
+      state.uiState.revealed?.controlPlane !== false ||
+      (!isFigure(state) &&
+        partition !== null &&
         partition.leader !== null &&
         (partition.leaderEpoch > 0 ||
           partition.isr.length < partition.replicas.length ||
-          view.brokers.some((broker) => !isSessionHealthy(view, broker)))),
+          state.view.brokers.some((broker) => !isSessionHealthy(state.view, broker)))),
   );
 }
 

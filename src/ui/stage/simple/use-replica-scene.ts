@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { brokerByHost, brokerOutlines, isTaught } from '../../../app/store/selectors.ts';
+import { brokerByHost, brokerOutlines, isFigure, isTaught } from '../../../app/store/selectors.ts';
 import { isDown, isServing } from '../../../projection/leading-replica.ts';
 import { replicaOn } from '../../../projection/lookup.ts';
 import type { PartitionView, View } from '../../../projection/view.ts';
@@ -13,7 +13,7 @@ import { readerOf, writerOf } from './partition-clients.ts';
 import { shownDetailsOf, type ShownDetails } from './shown-details.ts';
 import { shownLeaderOf } from './shown-leadership.ts';
 
-/** A larger cluster shows only the brokers that have a replica of the partition. */
+/** A larger cluster, like a figure, shows only the brokers that have a replica of the partition. */
 export const MAX_BROKERS = 7;
 const MAX_SMALL_BROKERS = 4;
 
@@ -56,6 +56,13 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
     return broker !== null && !isDown(broker) && replicaOn(broker, partition?.key ?? '')?.role === 'leader';
   });
   const slowest = usePlayground(({ view }) => (partition === null ? undefined : slowestFollower(view, partition)));
+  const omitted = usePlayground(
+    useShallow((state) =>
+      isFigure(state)
+        ? { producer: !hasProducer, consumer: !hasConsumer, strip: state.uiState.revealed?.controlPlane === false }
+        : undefined,
+    ),
+  );
   const replicas = partition?.replicas;
   return useMemo(() => {
     if (size === null) return null;
@@ -68,14 +75,14 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
     const columns = form === 'narrow' || form === 'small' ? null : zoneColumnsOf(ordered, brokers, hosts);
     const hosting = brokers.filter(({ hasReplica }) => hasReplica);
     const shown =
-      brokers.length <= (form === 'small' ? MAX_SMALL_BROKERS : MAX_BROKERS)
+      omitted === undefined && brokers.length <= (form === 'small' ? MAX_SMALL_BROKERS : MAX_BROKERS)
         ? brokers
         : (hosting.length > 0 ? hosting : brokers).slice(0, MAX_BROKERS);
     const detailRows = Number(details.offsets) + Number(details.epochs);
     const input = { ...size, form, leader, hasPosts, detailRows, hasUnflushedCount: details.disk, hasSeveralConsumers };
     const layout = layoutSimple(
       columns === null
-        ? { ...input, brokers: shown }
+        ? { ...input, brokers: shown, omitted }
         : { ...input, brokers: columns.slots, zoneRows: columns.rowCount },
     );
     return { layout, rows: followerRows(layout, slowest), columns, details, hasProducer, hasConsumer };
@@ -90,6 +97,7 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
     hasPosts,
     slowest,
     details,
+    omitted,
     producer,
     consumer,
     hasSeveralConsumers,
