@@ -64,6 +64,22 @@ test('only the figure in view runs', { tag: '@sweep-only' }, async ({ page }) =>
   await expect(page.locator('iframe')).toHaveCount(0);
 });
 
+test('each figure fits in a laptop’s window with the text that introduces it', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  for (const language of ['', 'ko/'])
+    for (const article of ['replication', 'why-kafka-is-fast']) {
+      await page.goto(`/help/${language}learn/${article}.html`);
+      await expect(page.getByRole('figure').first()).toBeAttached();
+      const bottoms = await page.getByRole('figure').evaluateAll((figures) =>
+        figures.map((figure) => {
+          const top = figure.previousElementSibling?.getBoundingClientRect().top ?? NaN;
+          return (document.querySelector('header')?.offsetHeight ?? NaN) + figure.getBoundingClientRect().bottom - top;
+        }),
+      );
+      expect(Math.max(...bottoms), language + article).toBeLessThanOrEqual(650);
+    }
+});
+
 test.describe('without scripts', () => {
   test.use({ javaScriptEnabled: false });
 

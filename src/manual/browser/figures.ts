@@ -13,7 +13,10 @@ interface Figure {
   visibleShare: number;
 }
 
-/** Turns each picture that links to an embedded page into a live figure. Only the most visible one has a frame. */
+/**
+ * Turns each picture that links to an embedded page into a live figure. Only the most visible one has a frame.
+ * The link's parameter `heights` has the frame's height in pixels on a laptop, and on a phone.
+ */
 export function startFigures(strings: typeof manualEn, theme: string): void {
   let running: { readonly figure: Figure; readonly frame: HTMLIFrameElement } | null = null;
   const run = (figure: Figure | null, parameter = ''): void => {
@@ -45,13 +48,13 @@ export function startFigures(strings: typeof manualEn, theme: string): void {
       title: picture.alt,
       visibleShare: 0,
     };
-    const fullPage = new URL(link.href);
-    fullPage.searchParams.delete('embed');
+    const [height = '400', phoneHeight = height] = embed.searchParams.get('heights')?.split(',') ?? [];
+    figure.box.style.setProperty('--height', height);
+    figure.box.style.setProperty('--phone-height', phoneHeight);
     const caption = element(
       'figcaption',
       {},
       element('button', { className: 'button', onclick: () => run(figure) }, strings.replay),
-      element('a', { href: fullPage.href, target: '_blank' }, strings.openFigure),
     );
     link.parentElement?.replaceWith(element('figure', {}, figure.box, caption));
     return [figure];

@@ -9,5 +9,4 @@ export const manualEn = {
   searchFailed: 'The manual could not be loaded for the search. Check your connection.',
   retry: 'Retry',
   replay: 'Play from the start',
-  openFigure: 'Try it in Highwater',
 };

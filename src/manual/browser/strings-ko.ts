@@ -11,5 +11,4 @@ export const manualKo: typeof manualEn = {
   searchFailed: '검색할 설명서를 불러오지 못했습니다. 네트워크 연결을 확인하세요.',
   retry: '다시 시도',
   replay: '처음부터 재생',
-  openFigure: 'Highwater에서 직접 해 보기',
 };
