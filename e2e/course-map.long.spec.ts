@@ -17,6 +17,19 @@ test('the course map keeps the learner’s path, holds the scenarios, and finds 
     }
   });
 
+  await test.step('the articles and all three kinds of practice are in view beside a long chapter', async () => {
+    await map.getByText('Connecting and producing', { exact: true }).dispatchEvent('click');
+    await map.evaluate((dialog) => dialog.scrollTo(0, 0));
+    for (const name of [/^Challenges/, /^Code exercises/, /^On call/])
+      await expect(map.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+    await expect(map.getByRole('link', { name: /^How Kafka replicates/ })).toHaveAttribute(
+      'href',
+      'help/learn/replication.html',
+    );
+    await expect(map.getByRole('link', { name: /^Why Kafka is fast/ })).toBeInViewport();
+    await map.getByText('Connecting and producing', { exact: true }).dispatchEvent('click');
+  });
+
   await test.step('each scenario has one place', async () => {
     const lists = [...PATHS, ...FURTHER_PATHS].flatMap(({ chapters }) => chapters);
     const names: string[] = [];

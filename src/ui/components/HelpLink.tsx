@@ -5,6 +5,8 @@ import { Icon } from './Icon.tsx';
 /** The pages of the manual that the page links to. A test checks that each exists. */
 export const HELP_PAGES = [
   'index',
+  'learn/replication',
+  'learn/why-kafka-is-fast',
   'learn/course',
   'learn/stage',
   'learn/faults',

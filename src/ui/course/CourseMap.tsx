@@ -13,6 +13,7 @@ import { useFinished } from '../lessons/page-work.ts';
 import { useLessons } from '../lessons/use-lesson.ts';
 import { placeLabel } from '../lessons/use-place-label.ts';
 import { reportUnsavedWork } from '../lessons/unsaved-notice.ts';
+import { Articles } from './Articles.tsx';
 import { CourseFoot } from './CourseFoot.tsx';
 import { CourseSearch } from './CourseSearch.tsx';
 import { durationText, entryName } from './entry-text.ts';
@@ -87,8 +88,11 @@ export function CourseMap() {
             <LocalLinkWarning />
           </ProjectedLink>
         )}
-        <div className="course-card course-continue">
-          {next === null ? <b>{strings.course.allDone}</b> : <Continue {...next} />}
+        <div className="course-start">
+          <div className="course-card course-continue">
+            {next === null ? <b>{strings.course.allDone}</b> : <Continue {...next} />}
+          </div>
+          <Articles />
         </div>
         {joined.map((path) => (
           <JoinedCourse key={path.id} path={path} fold={fold} next={next?.lesson} />

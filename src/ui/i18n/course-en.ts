@@ -22,6 +22,11 @@ export const courseEn = {
   aboutLeft: (time: string) => `About ${time} left`,
   watch: 'Watch',
   progress: 'My progress',
+  articles: {
+    label: 'Articles',
+    kind: 'Article',
+    titles: { replication: 'How Kafka replicates a record', 'why-kafka-is-fast': 'Why Kafka is fast' },
+  },
   forTeachers: 'For teachers',
   handout: 'Printable course',
   search: 'Search the course',

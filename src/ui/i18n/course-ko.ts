@@ -23,6 +23,11 @@ export const courseKo: typeof courseEn = {
   aboutLeft: (time) => `약 ${time} 남음`,
   watch: '보기',
   progress: '내 진도',
+  articles: {
+    label: '읽을거리',
+    kind: '글',
+    titles: { replication: '카프카는 레코드를 어떻게 복제하는가', 'why-kafka-is-fast': '카프카는 왜 빠른가' },
+  },
   forTeachers: '선생님용',
   handout: '인쇄용 수업 자료',
   search: '코스 검색',
