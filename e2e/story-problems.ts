@@ -76,7 +76,7 @@ function findProblems(): Record<'hidden' | 'overlaps' | 'warnings', string[]> {
   );
   const labels = all('.story-messages > .story-message:not(.covered)');
   const cards = all('.simple-card, .grid-client, .broker-column, .cluster-strip');
-  const warnings = [...document.querySelectorAll('[role=alert], .notices .notice')];
+  const warnings = [...document.querySelectorAll('[role=alert]:not(dialog:not([open]) *), .notices .notice')];
   return {
     hidden: hidden.map((element) => `${nameOf(element)} is out of view`),
     overlaps: [...overlaps(cards), ...coveredTexts, ...overlaps(labels), ...overlaps(labels, all('.btn'))],
