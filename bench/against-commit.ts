@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { pathToFileURL, fileURLToPath } from 'node:url';
 import { build } from 'vite';
@@ -14,13 +14,13 @@ const WARM_UP_MS = 300_000;
 const TURN_MS = 20_000;
 const TURNS = 60;
 
-/** Runs `work` in a temporary copy of an earlier commit, which uses today's dependencies. */
+/** Runs `work` in a temporary copy of an earlier commit, with the dependencies of that time. */
 export async function withCommit<Result>(commit: string, work: (folder: string) => Promise<Result>): Promise<Result> {
   const folder = mkdtempSync(join(tmpdir(), 'highwater-bench-'));
   try {
     const input = execFileSync('git', ['archive', commit], { cwd: ROOT, maxBuffer: 1 << 30 });
     execFileSync('tar', ['-x'], { cwd: folder, input });
-    symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
+    execFileSync('npm', ['ci', '--ignore-scripts'], { cwd: folder, stdio: 'pipe' });
     return await work(folder);
   } finally {
     rmSync(folder, { recursive: true });
