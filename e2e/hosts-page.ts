@@ -12,6 +12,7 @@ import {
   type SyncPointReport,
   type PlayHostRunOptions,
 } from '../src/testing/host-runs.ts';
+import { RetriedWorker } from '../src/downloads/retried-worker.ts';
 
 /** The browser side of the host equivalence tests, which plays runs in the page's thread or in Workers. */
 
@@ -88,7 +89,7 @@ async function playFrames(
 }
 
 function spawnHistory(onReceived: (message: FromHistory) => void): Port<ToHistory, FromHistory> {
-  const worker = new Worker('/history-worker.js', { type: 'module', name: 'history' });
+  const worker = new RetriedWorker(() => new Worker('/history-worker.js', { type: 'module', name: 'history' }));
   const conductor = new MessageChannel();
   const view = new MessageChannel();
   worker.postMessage({ conductor: conductor.port2, view: view.port2 }, [conductor.port2, view.port2]);
@@ -107,7 +108,7 @@ function spawnMachine(
   host: string,
   counts: { workersEnded: number; bootsFromDisk: number },
 ): Port<ToMachine, FromMachine> {
-  const worker = new Worker('/machine-worker.js', { type: 'module', name: `machine ${host}` });
+  const worker = new RetriedWorker(() => new Worker('/machine-worker.js', { type: 'module', name: `machine ${host}` }));
   const port = portOf<ToMachine, FromMachine>(worker, () => {
     counts.workersEnded += 1;
     worker.terminate();
