@@ -19,6 +19,7 @@ import { ExpandedFlow } from '../panels/frame/parts.ts';
 import { useUntaught } from '../lessons/use-untaught.ts';
 import { figureOf, type Figure } from './figure.ts';
 import '../theme/figure.css';
+import { download } from '../../downloads/download.ts';
 
 /** `none` shows only the stage and narration. `minimal` adds play, pause, the time and a link to the full page. */
 export type EmbedControls = 'none' | 'minimal';
@@ -131,8 +132,8 @@ function OpenFullPage() {
   const strings = useStrings();
   const open = async (): Promise<void> => {
     const [{ encodeLink }, { requestCurrentRun: runNow }] = await Promise.all([
-      import('../../scenario/links/link.ts'),
-      import('../../app/sharing/current-run.ts'),
+      download(() => import('../../scenario/links/link.ts')),
+      download(() => import('../../app/sharing/current-run.ts')),
     ]);
     const encoded = await runNow(playground).then(encodeLink, () => null);
     window.open(pageAddress() + (encoded?.ok === true ? encoded.link : ''), '_blank', 'noopener');
