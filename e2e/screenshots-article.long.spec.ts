@@ -5,7 +5,7 @@ import { manualPicture } from './manual-picture.ts';
 import { holdMachines, loadPage } from './page-actions.ts';
 import { waitForFrames } from './wait-for-frames.ts';
 
-/** The pictures that stand in for the articles' live figures. */
+/** The pictures that the articles show where their figures do not run. */
 
 /** These are the widths of a figure in help.css, on a laptop and on a phone of 390 pixels. */
 const WIDTHS = { laptop: 860, phone: 358 };

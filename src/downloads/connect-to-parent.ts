@@ -8,7 +8,7 @@ export interface WorkerScope {
 }
 
 /**
- * Tells the parent's `RetriedWorker` that this Worker has started, and passes failed downloads on to it. A Worker's entry
+ * Reports to the parent's `RetriedWorker` that this Worker has started, and passes failed downloads on to it. A Worker's entry
  * point must call this before it sets `onmessage`.
  */
 export function connectToParent(scope: WorkerScope = self): void {

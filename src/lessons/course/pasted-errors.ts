@@ -47,7 +47,7 @@ export function knownErrorsIn(text: string): readonly CommonError[] {
 
 /**
  * Returns whether a text is a pasted error and not a typed search. Without an exception, a code or a log line, only its
- * style tells: a program writes a statement with a capital and often a full stop, and a person seldom does.
+ * style decides: a program writes a statement with a capital and often a full stop, and a person seldom does.
  */
 export function looksLikeError(text: string): 'yes' | 'maybe' | 'no' {
   const hasCode = text.match(ERROR_CODE)?.some((code) => isErrorName(code) || FAILURE_IN_CODE.test(code)) ?? false;

@@ -227,7 +227,7 @@ test('an unknown error still finds the config that it names', () => {
   expect([search(query).isUnknownError, idsFor(query)]).toEqual([true, ['config:producer:linger.ms']]);
 });
 
-test('a log line finds the lesson that tells its learner to search for it', () => {
+test('a log line finds the lesson that names its phrase', () => {
   const line = '[2026-03-02 09:15:01,123] INFO Fencing broker 2 because its session has timed out.';
   expect([search(line).isUnknownError, idsFor(line)]).toEqual([false, ['lesson:heartbeats-and-fencing']]);
 });

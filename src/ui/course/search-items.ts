@@ -29,7 +29,7 @@ export interface SearchItem {
   readonly heading: string;
   readonly keywords?: string;
   readonly body?: string;
-  /** The phrases that a lesson tells its learner to search a log for. */
+  /** The log phrases that a lesson names. */
   readonly logPhrases?: readonly string[] | undefined;
 }
 
