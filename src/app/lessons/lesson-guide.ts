@@ -45,8 +45,8 @@ export interface LessonGuide {
   previous(): void;
   /** Passes the open question or the prediction without an answer. A question cannot be answered afterwards. */
   skipAnswer(): void;
-  /** Turns back to a statement of the explanation, and replays its moment. */
-  replay(text: LessonText): void;
+  /** Turns back to a statement of the explanation, or with null to the verdict, and replays its moment. */
+  replay(text: LessonText | null): void;
   hint(): void;
   /** Issues the next move of the solution. */
   showMove(): void;
@@ -142,10 +142,13 @@ export function lessonGuide(playground: Playground): LessonGuide {
         session.play();
       } else if (open.steps[open.at]?.kind === 'prediction' && hasReadings(open)) turnPage(open);
     },
-    replay: ({ place }) => {
+    replay: (text) => {
       const open = current();
-      if (open !== null)
-        turnTo({ ...open, at: open.steps.findIndex((step) => 'text' in step && step.text.place === place) });
+      if (open === null) return;
+      const at = open.steps.findIndex((step) =>
+        'text' in step ? step.text.place === text?.place : step.kind === 'reply' && text === null,
+      );
+      turnTo({ ...open, at });
     },
     hint: () => {
       const { open } = store.getState();

@@ -1,13 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { canAdvance } from '../../app/lessons/lesson-guide.ts';
-import {
-  textsAt,
-  firstStepOf,
-  currentPhase,
-  type OpenLesson,
-  replayOf,
-  previousStepUs,
-} from '../../lessons/open-lesson.ts';
+import { textsAt, firstStepOf, currentPhase, type OpenLesson, previousStepUs } from '../../lessons/open-lesson.ts';
 import { positionInCourse } from '../../lessons/position-in-course.ts';
 import { usePage, usePlayground, useStrings, usePanelStrings } from '../context/playground-context.tsx';
 import { Icon } from '../components/Icon.tsx';
@@ -28,8 +21,7 @@ import { useUntaught } from './use-untaught.ts';
 import { SensesContext } from '../glossary/senses-context.ts';
 import type { Sense } from '../../lessons/format/senses.ts';
 import { LessonCode } from '../client-code/LessonCode.tsx';
-import type { LessonText } from '../../lessons/texts.ts';
-import { clockText } from '../layout/timeline-layout.ts';
+import { ReplayButton } from './ReplayButton.tsx';
 import { usePlaceLabel } from './use-place-label.ts';
 import { useIsInClass } from './use-is-in-class.ts';
 import { scrollToText } from './scroll-to-text.ts';
@@ -150,26 +142,6 @@ function Statements({ open }: { readonly open: OpenLesson }) {
         );
       })}
     </ol>
-  );
-}
-
-function ReplayButton({
-  open,
-  text,
-  isCurrent,
-}: {
-  readonly open: OpenLesson;
-  readonly text: LessonText;
-  readonly isCurrent: boolean;
-}) {
-  const { lessonEnd } = usePanelStrings();
-  const guide = useGuide();
-  const span = replayOf(open, text);
-  return span === null ? null : (
-    <button type="button" className="btn lesson-replay" aria-current={isCurrent} onClick={() => guide.replay(text)}>
-      <Icon name="undo" size={12} />
-      {lessonEnd.replay(clockText(span.untilUs, 'seconds'))}
-    </button>
   );
 }
 

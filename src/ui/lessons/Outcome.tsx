@@ -24,6 +24,7 @@ import { InProduction } from './InProduction.tsx';
 import '../theme/lesson-end.css';
 import { useFirstAnswers } from './use-first-answers.ts';
 import { ForClass } from './ForClass.tsx';
+import { ReplayButton } from './ReplayButton.tsx';
 
 /** Compares the outcome with the learner's prediction. The last step adds the takeaway and next steps. */
 export function Outcome({ open, children }: { readonly open: OpenLesson; readonly children: ReactNode }) {
@@ -101,6 +102,7 @@ function Verdict({ open }: { readonly open: OpenLesson }) {
           </dl>
         )}
         {first === null || first === open.chosen ? null : <p className="dim">{learners.firstAnswer(answer(first))}</p>}
+        <ReplayButton open={open} text={null} isCurrent={open.steps[open.at]?.kind === 'reply'} />
       </div>
     </div>
   );

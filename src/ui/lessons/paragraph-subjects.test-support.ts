@@ -84,6 +84,8 @@ async function untilReplayed(page: LivePage, open: OpenLesson): Promise<void> {
     if (span === null) expect(page.state.time.mode).toBe('live');
     else expect(page.state.view.nowUs).toBe(span.untilUs);
   });
+  // Without this button, the past bar would appear and take a row from the stage.
+  expect(textsOf('.lesson-replay[aria-current=true]')).toHaveLength(span === null ? 0 : 1);
 }
 
 function paragraphsOnPage(page: LivePage, open: OpenLesson): readonly (readonly [string, OpenLesson])[] {
