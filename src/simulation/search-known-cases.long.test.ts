@@ -12,7 +12,7 @@ const SEED_COUNT = 300;
 /** Only one schedule in several hundred cuts the power of the last in-sync replica. The search stops at the first. */
 const RARE_SEED_COUNT = 3000;
 /** The first seed with such a power cut. CI starts here, and searches on if an engine change has moved it. */
-const RARE_SEED = 462;
+const RARE_SEED = 1989;
 const TIMEOUT_MS = 300_000;
 const NOT_IDEMPOTENT = clusterWith('kraft', { producer: { 'enable.idempotence': 'false' } });
 /** A kill is an unclean shutdown too, and the ELR tolerates only one of those at min ISR 2. */
