@@ -11,6 +11,7 @@ import { Cell } from './Cell.tsx';
 import { Crown } from './Crown.tsx';
 import { Entrance } from '../motion/Entrance.tsx';
 import type { GridColumn, GridFrame } from './grid-frame.ts';
+import { MIN_TWO_LINE_PITCH } from './grid-lines.ts';
 import { gridRow } from './grid-selectors.ts';
 import { MenuButton } from './MenuButton.tsx';
 import { contextMenuOf } from './open-menu.ts';
@@ -88,7 +89,7 @@ export const PartitionRow = memo(function PartitionRow(props: RowProps) {
           <Cell key={column.host} rowKey={id} detail={frame.cells} {...{ cell, column, left, isStop, isLifted }} />
         );
       })}
-      <Status row={row} frame={frame} />
+      <Status row={row} frame={frame} height={height} />
       {elected === undefined ? null : <Crown rowKey={id} to={elected} columns={columns} left={left} />}
       <Entrance sinceUs={createdUs} />
     </div>
@@ -108,11 +109,11 @@ function statusText(row: GridRow, strings: Parameters<typeof statusDetail>[1]): 
 }
 
 /** A row with room for one line keeps the part of its status that says most. */
-function Status({ row, frame }: { readonly row: GridRow; readonly frame: GridFrame }) {
+function Status({ row, frame, height }: { readonly row: GridRow } & Pick<LineProps, 'frame' | 'height'>) {
   const strings = usePanelStrings().cluster;
   const { kind } = row.status;
   const [word, detail] = [strings.statuses[kind], statusDetail(row, strings)];
-  const hasTwoLines = frame.heads === 'full';
+  const hasTwoLines = frame.heads === 'full' && height >= MIN_TWO_LINE_PITCH;
   return (
     <p
       className={`row-status ${STATUS_TONES[kind]}`}

@@ -64,6 +64,7 @@ test.each([
 
 test.each([
   [3, 450, 'open row row row'],
+  [3, 425, 'open row row row'],
   [12, 450, 'open row rest'],
   [6, 700, 'open row row row row row row'],
 ])('under load, %i partitions on a stage of %i px have the lines %s', (count, height, kinds) => {

@@ -50,20 +50,35 @@ export function hasRoomForRates({ laneGap }: LinePlan): boolean {
 
 /** Under load, a topic with more partitions than this may show only the selected one. */
 const MAX_LOADED_ROWS = 3;
-/** The room for the selected row's links: with their labels, and without. */
-const LINKS = { labelled: 50, bare: 20 };
+/** A lower row has room for only one line of its status. */
+export const MIN_TWO_LINE_PITCH = 29;
+
+/** The room for the selected row's links, and the lowest row on a desktop. */
+interface Spacing {
+  readonly links: number;
+  readonly minPitch: number;
+}
+
+const LABELLED: Spacing = { links: 50, minPitch: 31 };
+const BARE: Spacing = { links: 20, minPitch: MIN_TWO_LINE_PITCH };
+/** With this spacing, the lowest stage has room for `MAX_LOADED_ROWS`. */
+const LOWEST: Spacing = { links: 20, minPitch: 24 };
 
 export function linePlanOf(frame: GridFrame, input: LinesInput): LinePlan {
-  const plan = planOf(frame, input, LINKS.labelled);
+  const plan = planOf(frame, input, LABELLED);
   if (frame.load === null || plan.maxScroll === 0) return plan;
-  const tight = planOf(frame, input, LINKS.bare);
+  const tight = planOf(frame, input, BARE);
   const topic = tight.lines.find(({ id }) => id === input.selected)?.topic;
-  if (tight.maxScroll === 0 || topic === undefined || topic.keys.length <= MAX_LOADED_ROWS) return tight;
+  if (tight.maxScroll === 0 || topic === undefined) return tight;
+  if (topic.keys.length <= MAX_LOADED_ROWS) {
+    const lowest = planOf(frame, input, LOWEST);
+    return lowest.maxScroll === 0 ? lowest : tight;
+  }
   const rest = { topic: topic.topic, keys: topic.keys.filter((key) => key !== input.selected) };
   const shortened = { topic: topic.topic, keys: [input.selected ?? '', restId(topic.topic)] };
   const topics = input.topics.map((one) => (one === topic ? shortened : one));
-  const roomy = planOf(frame, { ...input, topics }, LINKS.labelled);
-  const folded = roomy.maxScroll === 0 ? roomy : planOf(frame, { ...input, topics }, LINKS.bare);
+  const roomy = planOf(frame, { ...input, topics }, LABELLED);
+  const folded = roomy.maxScroll === 0 ? roomy : planOf(frame, { ...input, topics }, BARE);
   const lines = folded.lines.map((line): GridLine => {
     if (line.topic !== shortened) return line;
     return line.id === restId(topic.topic) ? { ...line, kind: 'rest', topic: rest } : { ...line, topic };
@@ -75,14 +90,14 @@ function restId(topic: string): string {
   return `${headingId(topic)} rest`;
 }
 
-function planOf(frame: GridFrame, { topics, selected, folded, preferred }: LinesInput, linksHeight: number): LinePlan {
+function planOf(frame: GridFrame, { topics, selected, folded, preferred }: LinesInput, spacing: Spacing): LinePlan {
   const room = roomOf(frame);
   const isPhone = frame.form === 'phone';
   const hasLabels = frame.cells !== 'icons';
   // An embed's statuses have one line, so its rows can be lower.
-  const minLabelled = frame.form === 'embed' ? 26 : linksHeight === LINKS.bare ? 29 : 31;
+  const minLabelled = frame.form === 'embed' ? 26 : spacing.minPitch;
   const [minPitch, maxPitch] = isPhone ? [40, 44] : hasLabels ? [minLabelled, 35] : [25, 35];
-  const extra = hasLabels ? linksHeight : isPhone ? 0 : 14;
+  const extra = hasLabels ? spacing.links : isPhone ? 0 : 14;
   const heights = { open: isPhone ? 30 : hasLabels ? 23 : 31, folded: isPhone ? 40 : minLabelled };
   const pitchFor = (open: readonly GridTopic[]): number =>
     (room - extra - open.length * heights.open - (topics.length - open.length) * heights.folded) /
@@ -116,7 +131,7 @@ function planOf(frame: GridFrame, { topics, selected, folded, preferred }: Lines
     end,
     maxScroll: scrolling.length - countFitting(scrolling.toReversed(), pinsHeadings ? rowsRoom : room),
     cellHeight: pitch - (isPhone ? 10 : pitch < 31 ? 4 : 6),
-    laneGap: !hasLabels ? 5 : linksHeight === LINKS.labelled ? 14 : 7,
+    laneGap: !hasLabels ? 5 : spacing === LABELLED ? 14 : 7,
     isCrowded,
   };
 }
