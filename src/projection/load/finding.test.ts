@@ -52,6 +52,13 @@ test('a card is called so many copies only if every partition sends that many, o
   expect(ofFullCard({ followers: 0.3, consumers: 0.6 }, ...FIRST).kind).toBe('card');
 });
 
+test('the use of the copies leaves out a small reassignment', () => {
+  expect(ofFullCard({ followers: 0.5, consumers: 0.25, move: 0.14 }, ...FIRST)).toMatchObject({
+    kind: 'copies',
+    use: 0.75,
+  });
+});
+
 test('a reassignment is named with its share of the card, unless that is small', () => {
   expect(ofFullCard({ followers: 0.4, consumers: 0.2, move: 0.3 }, ...FIRST)).toMatchObject({ kind: 'move', use: 0.3 });
   expect(ofFullCard({ followers: 0.58, consumers: 0.29, move: 0.03 }, ...FIRST).kind).not.toBe('move');

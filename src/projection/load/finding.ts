@@ -93,6 +93,7 @@ export function arithmeticOf(figures: LoadFigures, bottleneck: Bottleneck, hardw
         readerCount: copies.readerCount,
         eachBytesPerSecond,
         ...card,
+        use: use - shareOfPart(parts, 'move'),
       };
     }
     case 'requestThreads':
