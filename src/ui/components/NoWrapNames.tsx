@@ -1,6 +1,9 @@
-/** Matches hyphenated names such as `orders-0`, rates such as `3 × 30 kB/s`, and the space and number after "broker", "epoch" or a marked term. */
+/**
+ * Matches options such as `--execute`, hyphenated names such as `orders-0`, rates such as `3 × 30 kB/s`, and the space and
+ * number after "broker", "epoch" or a marked term.
+ */
 const JOINED =
-  /(\w[\w.]*(?:-\w+)+|\d[\d.,]* (?:× [\d.,]+ )?kB\/s|(?<=^|[Bb]roker|[Ee]poch|브로커|에포크) \d+(?![\w-]))/;
+  /(--\w[\w-]*|\w[\w.]*(?:-\w+)+|\d[\d.,]* (?:× [\d.,]+ )?kB\/s|(?<=^|[Bb]roker|[Ee]poch|브로커|에포크) \d+(?![\w-]))/;
 /** Longer names may wrap, because they could overflow a narrow line. */
 const MAX_NAME_CHARS = 28;
 
