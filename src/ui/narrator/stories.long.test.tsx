@@ -90,7 +90,7 @@ test.each(['kraft', 'zookeeper'] as const)('the suggestions lead through a failo
   ]);
   page.press('Next: restart broker 1');
   expect(await page.play(15)).toEqual([
-    'Broker 1 is back and has to catch up.',
+    'Broker 1 is back, but not in sync yet.',
     'Broker 1 caught up and joined the ISR.',
   ]);
   page.press('Run preferred leader election');

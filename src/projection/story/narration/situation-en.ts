@@ -107,7 +107,7 @@ export const situationEn = {
   waitingForDown: (ids: readonly number[]) => `${are(ids)} down, so new records cannot be committed yet.`,
   waitingDetail:
     'A record is committed once every in-sync replica (ISR) has it. A follower that misses new records is removed from the ISR after a timeout.',
-  catchingUp: (id: number) => `Broker ${id} is back and has to catch up.`,
+  catchingUp: (id: number) => `Broker ${id} is back, but not in sync yet.`,
   catchingUpDetail:
     'It returns as a follower, fetches the records that it missed, and then rejoins the in-sync replicas (ISR).',
   rejoined: (id: number) => `Broker ${id} caught up and joined the ISR.`,

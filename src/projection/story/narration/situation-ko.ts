@@ -101,7 +101,7 @@ export const situationKo: typeof situationEn = {
   waitingForDown: (ids) => `${brokers(ids, '(이)가')} 다운되어 새 레코드를 아직 커밋할 수 없습니다.`,
   waitingDetail:
     '레코드는 동기화된 복제본(ISR)이 모두 받아야 커밋됩니다. 새 레코드를 받지 못한 팔로워는 제한 시간이 지나면 ISR에서 빠집니다.',
-  catchingUp: (id) => `${brokers(id, '(이)가')} 돌아왔고, 이제 리더를 따라잡아야 합니다.`,
+  catchingUp: (id) => `${brokers(id, '(이)가')} 돌아왔지만 아직 동기화된 복제본은 아닙니다.`,
   catchingUpDetail: '팔로워로 돌아와 놓친 레코드를 가져온 다음, 동기화된 복제본(ISR)에 다시 합류합니다.',
   rejoined: (id) => `${brokers(id, '(이)가')} 리더를 따라잡아 ISR에 합류했습니다.`,
   rejoinedDetail: '동기화된 복제본이므로 커밋된 레코드를 모두 갖고 있고, 리더로 선출될 수 있습니다.',

@@ -43,7 +43,7 @@ describe('a failover in the default cluster', () => {
       'Broker 1 was killed. The partition is unavailable until a new leader is elected.',
       'Broker 2 is the new leader of orders-0.',
       'orders-0 is under-replicated: 2 of 3 replicas are in sync.',
-      'Broker 1 is back and has to catch up.',
+      'Broker 1 is back, but not in sync yet.',
       'Broker 1 caught up and joined the ISR.',
       'Broker 1 is running again.',
       'Broker 1 is the new leader of orders-0.',
