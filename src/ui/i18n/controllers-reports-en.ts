@@ -44,7 +44,7 @@ export const controllersReportsEn = {
       headline:
         count === 1
           ? `“${title}” will be committed once the only voter has flushed it.`
-          : `“${title}” will be committed once ${needed} of ${count} controllers have it.`,
+          : `“${title}” will be committed once ${needed} of ${count} controllers are known to have it.`,
       detail:
         needed === count
           ? 'The metadata log has no ISR. With fewer than three voters, a majority is all of them.'

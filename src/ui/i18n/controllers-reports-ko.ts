@@ -41,7 +41,7 @@ export const controllersReportsKo: PanelStrings['controllersReports'] = {
       headline:
         count === 1
           ? `‘${title}’ 레코드는 유일한 투표자가 플러시하면 커밋됩니다.`
-          : `‘${title}’ 레코드는 컨트롤러 ${count}대 중 ${needed}대가 받으면 커밋됩니다.`,
+          : `‘${title}’ 레코드는 컨트롤러 ${count}대 중 ${needed}대가 받았음이 확인되면 커밋됩니다.`,
       detail:
         needed === count
           ? '메타데이터 로그에는 ISR이 없습니다. 투표자가 세 대보다 적으면 전부가 받아야 과반수입니다.'

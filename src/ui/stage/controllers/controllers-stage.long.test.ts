@@ -25,6 +25,13 @@ describe('with KRaft', () => {
     expect(page.texts('[data-metadata-offset]')).toEqual(['53', '53', '53']);
   });
 
+  test('the row of the brokers’ requests does not name a paused broker', async () => {
+    const page = await ControllersPage.at('standbys');
+    await page.do({ type: 'pauseProcess', machine: 'b3' });
+    await page.wait(1000);
+    expect(page.texts('.request-rows p')).toContain('Brokers 1, 2');
+  });
+
   test('the standbys time out, split the vote, and then elect one of them', async () => {
     const page = await ControllersPage.at('standbys');
     await page.click('Kill the controller');

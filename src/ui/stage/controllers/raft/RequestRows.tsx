@@ -10,7 +10,9 @@ export function RequestRows({ frame, raft }: { readonly frame: RaftFrame; readon
   const { nodes, leaderId, posts, change, forwarded } = raft;
   const brokerIds = usePlayground(
     useShallow(({ view }) =>
-      view.brokers.filter(({ host }) => nodes.every((node) => node.host !== host)).map(({ brokerId }) => brokerId),
+      view.brokers
+        .filter(({ host, process }) => process === 'running' && nodes.every((node) => node.host !== host))
+        .map(({ brokerId }) => brokerId),
     ),
   );
   if (frame.form === 'stacked') return null;
