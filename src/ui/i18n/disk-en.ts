@@ -26,6 +26,7 @@ export const diskEn = {
   noFiles: (brokerId: number, key: string) => `Broker ${brokerId} has no files of ${key}.`,
   cache: {
     name: 'Page cache',
+    plain: 'OS memory.',
     note: 'OS memory. Survives a kill, not a power cut.',
     limited: (size: string) => `${size} of OS memory, for all partitions.`,
     full: (size: string) => `Full at ${size}. Evicts the least recently used.`,
@@ -95,7 +96,7 @@ export const diskEn = {
   index: {
     name: 'Sparse index',
     file: '(.index file)',
-    none: 'No entry yet. Kafka adds one only every index.interval.bytes.',
+    none: 'No entry. Kafka adds one only every index.interval.bytes.',
     offset: (offset: number) => `offset ${offset}`,
     position: (position: number) => `byte ${position.toLocaleString('en')}`,
     more: (count: number) => `Index entries that point into these batches: ${count + 1}`,

@@ -20,6 +20,7 @@ export const diskKo: Widened<typeof diskEn> = {
   noFiles: (brokerId, key) => `브로커 ${brokerId}에는 ${key}의 파일이 없습니다.`,
   cache: {
     name: '페이지 캐시',
+    plain: 'OS 메모리.',
     note: 'OS 메모리. 강제 종료에는 남고 정전에는 사라집니다.',
     limited: (size) => `모든 파티션이 함께 쓰는 OS 메모리 ${size}.`,
     full: (size) => `${size} 가득 참. 오래 안 쓴 것부터 내보냅니다.`,
@@ -82,7 +83,7 @@ export const diskKo: Widened<typeof diskEn> = {
   index: {
     name: '희소 인덱스',
     file: '(.index 파일)',
-    none: '아직 항목이 없습니다. index.interval.bytes마다 하나씩만 추가합니다.',
+    none: '항목이 없습니다. index.interval.bytes마다 하나씩만 추가합니다.',
     offset: (offset) => `오프셋 ${offset}`,
     position: (position) => `바이트 ${position.toLocaleString('en')}`,
     more: (count) => `이 배치들을 가리키는 인덱스 항목: ${count + 1}개`,

@@ -90,7 +90,7 @@ export const diskReportsEn = {
     detail: [
       discardedBytes === 0
         ? 'Every batch was intact.'
-        : `It truncated ${discardedBytes} bytes, from the first bad batch on.`,
+        : `The broker truncated ${discardedBytes.toLocaleString('en')} bytes, from the first bad batch on.`,
       ...(checkpointed === null ? [] : [`It then read its high watermark, ${checkpointed}, from the checkpoint.`]),
     ].join(' '),
   }),

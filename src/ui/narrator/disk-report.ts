@@ -106,11 +106,14 @@ function reportOn<Change extends { readonly atUs: number }>(
 function startReports({ disk: { brokerId, changes }, strings }: Context): readonly DiskReport[] {
   const { recovery, restore } = changes;
   const fromOffset = recovery?.segments[0];
+  // A log that now ends below the saved high watermark starts with another one.
+  const checkpointed =
+    restore !== undefined && restore.highWatermark === restore.checkpointed ? restore.checkpointed : null;
   const recovered =
     recovery === undefined || fromOffset === undefined
       ? undefined
       : {
-          ...strings.recovered(brokerId, fromOffset, recovery.discardedBytes, restore?.checkpointed ?? null),
+          ...strings.recovered(brokerId, fromOffset, recovery.discardedBytes, checkpointed),
           atUs: restore?.atUs ?? recovery.atUs,
         };
   return [

@@ -13,10 +13,12 @@ export function Bands({ scene: { frame, partition, host, disk, segments } }: { r
   const cacheSubject = useSubject({ kind: 'pageCache', key, host });
   const diskSubject = useSubject({ kind: 'disk', key, host });
   const indexSubject = useSubject({ kind: 'index', key, host });
+  // What survives a failure could be the answer to a lesson's prediction.
+  const isPredicting = usePlayground(({ uiState }) => uiState.lesson !== null && uiState.commandsRejected !== null);
   const { pageCache } = disk;
   const cacheNote =
     pageCache === undefined
-      ? strings.cache.note
+      ? strings.cache[isPredicting ? 'plain' : 'note']
       : strings.cache[pageCache.isFull ? 'full' : 'limited'](
           `${(pageCache.limitBytes / 1000).toLocaleString('en')} kB`,
         );
@@ -40,7 +42,7 @@ export function Bands({ scene: { frame, partition, host, disk, segments } }: { r
           {strings.device.name}
         </h3>
         <p style={frame.form === 'phone' ? undefined : { width: gutter.width }}>
-          {strings.device[pageCache === undefined ? 'note' : 'keepsEvicted']}
+          {pageCache !== undefined ? strings.device.keepsEvicted : isPredicting ? null : strings.device.note}
         </p>
       </div>
       {frame.form === 'phone' ? null : (

@@ -10,7 +10,7 @@ import { KeyShape } from '../shared/KeyShape.tsx';
 import { markedRecord } from '../shared/followed-records.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import type { PlacedTile } from './disk-frame.ts';
-import { hasBytes, hasOffset, hasOffsets, isInLog, SLIDE_SETTLES, type DiskScene } from './disk-scene.ts';
+import { hasBytes, hasOffset, hasOffsets, isChecked, isInLog, SLIDE_SETTLES, type DiskScene } from './disk-scene.ts';
 import { useLookupStep } from './lookup-steps.tsx';
 import { useCursor } from './use-cursor.ts';
 import '../../theme/followed-batch.css';
@@ -66,20 +66,18 @@ interface CopiesProps {
 function Copies({ scene, segment, placed: { tile, x, width } }: CopiesProps) {
   const strings = usePanelStrings().disk.tile;
   const { frame, disk, host, partition } = scene;
-  const { append, write, load, lookup, removal, recovery } = disk.changes;
+  const { append, write, load, lookup, removal } = disk.changes;
   const isStored = tile.removed !== 'all';
   const isFound =
     useLookupStep(lookup) >= 3 && lookup?.baseOffset === segment.baseOffset && lookup.position === tile.position;
   const isOpen = isStored && disk.opened !== null && hasOffset(tile, disk.opened.offsets.from);
-  const isChecked =
-    recovery?.segments.includes(segment.baseOffset) === true && (tile.offsets?.end ?? Infinity) <= recovery.end;
   const tone = useTone(scene, tile);
   const isFollowed = useIsFollowed(scene, tile);
   const subject = useSubject(
     ...(tile.offsets === null ? [] : [{ kind: 'record', key: partition.key, offset: tile.offsets.from } as const]),
   );
   const dirtySubject = useSubject({ kind: 'unflushed', key: partition.key, host });
-  const look = `batch-tile ${tone}${isFollowed ? ' followed' : ''}${isFound || isOpen ? ' found' : isChecked && isStored ? ' checked' : ''}`;
+  const look = `batch-tile ${tone}${isFollowed ? ' followed' : ''}${isFound || isOpen ? ' found' : isChecked(disk, segment, tile) && isStored ? ' checked' : ''}`;
   const isNarrow = width < 46 || frame.tileHeight < 46;
   const count =
     isFollowed && tile.label?.kind === 'records'

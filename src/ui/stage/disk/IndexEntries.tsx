@@ -22,10 +22,9 @@ interface Mark {
 
 /** Draws the entries of each segment's `.index` below the bytes that they point to. */
 export function IndexEntries({ scene }: { readonly scene: DiskScene }) {
-  const { frame, disk, partition, host } = scene;
+  const { frame, disk } = scene;
   const strings = usePanelStrings().disk;
   const lookup = useLookupStep(disk.changes.lookup) >= 2 ? disk.changes.lookup : undefined;
-  const subject = useSubject({ kind: 'index', key: partition.key, host });
   const marks = scene.segments
     .filter(({ segment }) => lossOf(disk, segment) === null)
     .flatMap((placed) => marksOf(placed, lookup?.baseOffset === placed.segment.baseOffset ? lookup : undefined));
@@ -54,29 +53,37 @@ export function IndexEntries({ scene }: { readonly scene: DiskScene }) {
           />
         ))}
       </Wires>
-      {marks.map(({ entry, segment, x, isUsed, left }) =>
-        left === null ? null : (
-          <p
-            key={x}
-            className={`index-entry${isUsed ? ' found' : entry?.isOnDisk === false ? ' hole' : ''}`}
-            style={{ left, top: frame.indexY, width: isUsed ? USED_LABEL_WIDTH : LABEL_WIDTH }}
-            title={entry === null || entry.moreCount === 0 ? undefined : strings.index.more(entry.moreCount)}
-            data-subject={subject}
-            data-segment={isInLog(segment) ? segment.path : undefined}
-          >
-            {isUsed ? <StepNumber step={2} /> : null}
-            <span>
-              <span>
-                {isUsed && lookup !== undefined
-                  ? strings.lookup.entry(entry?.offset ?? null, lookup.offset)
-                  : strings.index.offset(entry?.offset ?? 0)}
-              </span>
-              <span>{strings.index.position(entry?.position ?? 0)}</span>
-            </span>
-          </p>
-        ),
-      )}
+      {marks.map((mark) => (
+        <EntryLabel key={mark.x} scene={scene} mark={mark} />
+      ))}
     </>
+  );
+}
+
+function EntryLabel({ scene, mark }: { readonly scene: DiskScene; readonly mark: Mark }) {
+  const { frame, disk, partition, host } = scene;
+  const { entry, segment, isUsed, left } = mark;
+  const { lookup } = disk.changes;
+  const strings = usePanelStrings().disk;
+  const subject = useSubject({ kind: 'index', key: partition.key, host, offset: segment.baseOffset });
+  return left === null ? null : (
+    <p
+      className={`index-entry${isUsed ? ' found' : entry?.isOnDisk === false ? ' hole' : ''}`}
+      style={{ left, top: frame.indexY, width: isUsed ? USED_LABEL_WIDTH : LABEL_WIDTH }}
+      title={entry === null || entry.moreCount === 0 ? undefined : strings.index.more(entry.moreCount)}
+      data-subject={subject}
+      data-segment={isInLog(segment) ? segment.path : undefined}
+    >
+      {isUsed ? <StepNumber step={2} /> : null}
+      <span>
+        <span>
+          {isUsed && lookup !== undefined
+            ? strings.lookup.entry(entry?.offset ?? null, lookup.offset)
+            : strings.index.offset(entry?.offset ?? 0)}
+        </span>
+        <span>{strings.index.position(entry?.position ?? 0)}</span>
+      </span>
+    </p>
   );
 }
 

@@ -13,12 +13,12 @@ interface LabelProps {
 
 /** A line of text whose width is not known in advance. */
 export function Label({ within, x, y, tone, children }: LabelProps) {
-  const share = Math.min(1, Math.max(0, (x - within.x) / within.width));
+  const [left, width] = [within.x + 6, within.width - 12];
+  // A percentage in `translate` refers to the label's own width.
+  const translate = `clamp(${left - x}px, -50%, ${left + width - x}px - 100%)`;
   return (
-    <p className={`disk-label ${tone}`} style={{ left: within.x + 6, top: y, width: within.width - 12 }}>
-      <i style={{ flexGrow: share }} />
+    <p className={`disk-label ${tone}`} style={{ left: x, top: y, width: 'max-content', maxWidth: width, translate }}>
       <span>{children}</span>
-      <i style={{ flexGrow: 1 - share }} />
     </p>
   );
 }

@@ -3,7 +3,7 @@ import { usePanelStrings, usePlayground } from '../../context/playground-context
 import { bottomOf } from '../../layout/geometry.ts';
 import { useSubject } from '../shared/use-subject.ts';
 import { extentOf, middleOf, type PlacedSegment } from './disk-frame.ts';
-import { hasBytes, isLost, lossOf, type DiskScene } from './disk-scene.ts';
+import { hasBytes, isChecked, isLost, lossOf, type DiskScene } from './disk-scene.ts';
 import { Label } from './Label.tsx';
 import { Wire, Wires } from './Wire.tsx';
 
@@ -52,19 +52,19 @@ function Between({ scene: { frame, disk }, placed }: PartProps) {
   const tilesIn = (ranges: readonly ByteRange[] = []): typeof tiles =>
     tiles.filter(({ tile }) => tile.isOnDisk && !isLost(tile) && hasBytes(tile, segment.path, ranges));
   const [loaded, written] = [tilesIn(load?.ranges), tilesIn(write?.ranges)];
-  const isChecked = recovery?.segments.includes(segment.baseOffset) === true && tiles.length > 0;
+  const isRecovered = recovery?.segments.includes(segment.baseOffset) === true && tiles.length > 0;
   const [top, bottom] = [bottomOf(frame.cache) - 4, frame.diskTileY - 2];
   const y = (bottomOf(frame.cache) + frame.disk.y) / 2 - 9;
   const isUp = loaded.length > 0;
   const moved = isUp ? loaded : written;
   const text = isUp
-    ? strings[isChecked ? 'readAndChecked' : 'read']
+    ? strings[isRecovered ? 'readAndChecked' : 'read']
     : write !== undefined && moved.length > 0
       ? strings[write.by]
-      : isChecked
+      : isRecovered
         ? strings.checked
         : null;
-  const extent = extentOf(moved) ?? placed;
+  const extent = extentOf(moved) ?? extentOf(tiles.filter(({ tile }) => isChecked(disk, segment, tile))) ?? placed;
   const tone = isUp || moved.length === 0 ? 'fetch' : 'dirty';
   if (text === null) {
     const dirty = extentOf(tiles.filter(({ tile }) => !tile.isOnDisk && tile.removed === 'none'));

@@ -60,6 +60,11 @@ export function lossOf(
   return isOfEnd && tiles.some(isLost) ? cause : null;
 }
 
+/** Returns whether the latest recovery has checked a tile's batches. */
+export function isChecked({ changes: { recovery } }: ReplicaDiskView, segment: SegmentView, tile: Tile): boolean {
+  return recovery?.segments.includes(segment.baseOffset) === true && (tile.offsets?.end ?? Infinity) <= recovery.end;
+}
+
 export function isLost({ removed, damage, offsets }: Tile): boolean {
   return removed === 'all' || (damage === 'torn' && offsets !== null);
 }
