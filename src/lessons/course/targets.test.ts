@@ -12,7 +12,7 @@ const ABOUT_A_BROKER: Readonly<Record<string, readonly string[]>> = {
   'two-replicas': ['situation[1]', 'reply[2]'],
   'in-sync-replicas': ['situation[1]'],
   'find-the-leader': ['explanation[1]'],
-  'new-broker': ['situation[0]', 'reply[0]', 'reply[1]', 'explanation[0]'],
+  'new-broker': ['situation[0]', 'reply[0]', 'reply[1]', 'reply[2]', 'explanation[0]'],
   'replacing-a-disk': ['explanation[0]'],
   'offsets-topic-unavailable': ['script[0]'],
   'isr-in-zookeeper': ['situation[0]', 'explanation[0]'],

@@ -83,7 +83,7 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
   'finding-an-offset': {
     'situation[0]': { outlined: [matching(/193 B with its 61 B header.*4jisuorder #100433 B.*source=web/)] },
     'explanation[0]': { outlined: [containing('20.log1Highest name ≤ 33')] },
-    'explanation[1]': { stage: containing('offset 31 ≤ 33byte 386') },
+    'explanation[1]': { outlined: [containing('Sparse index'), containing('offset 31 ≤ 33byte 386')] },
     'explanation[2]': { outlined: ['32–35', '32–35'], stage: containing('Scan to 33') },
   },
   'expired-records-remain': {
@@ -91,6 +91,7 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
     'explanation[0]': { stage: containing('Deleted: older than retention.ms') },
   },
   'page-cache': {
+    'situation[1]': { stage: expect.not.stringContaining('Survives') as string },
     'explanation[0]': { headline: containing('Its files lost nothing') },
     'explanation[1]': { stage: containing('Never reached the disk'), headline: containing('The power cut took') },
   },
@@ -100,6 +101,7 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
     'explanation[1]': { outlined: [containing('Records per second')] },
   },
   'what-a-broker-remembers': {
+    'reply[2]': { stage: matching(/Fetched\d+–\d+/) },
     'explanation[0]': {
       outlined: [containing('replication-offset-checkpoint')],
       stage: containing('Starts with high watermark'),

@@ -5,7 +5,6 @@ import {
   hasConfig,
   inKb,
   keepsUpWith,
-  OFFERED,
   ONE_PARTITION,
   setConfig,
   setLoad,
@@ -21,6 +20,8 @@ const UNBATCHED = hasConfig('batch.size', '0');
 const THREADS = wasBottleneck('requestThreads');
 const FULL_AT = 'bottleneckAt("requestThreads")';
 const RATE_THEN = `throughput(1, ${FULL_AT})`;
+/** The rate as the chart shows it, without the backlog that is still draining. */
+const RATE_NOW = 'min(throughput(1), offered(1))';
 const REQUESTS_THEN = `requestRate("b1", ${FULL_AT})`;
 const gaugeThen = (name: string): string => `gauge("b1", "${name}", ${FULL_AT})`;
 const PER_REQUEST = 'recordsPerRequest("producer-1")';
@@ -149,8 +150,8 @@ export const loadBatching: Lesson = {
       replay: AT_THE_LIMIT,
     },
     {
-      en: `Now a request carries {${PER_REQUEST}} records. The same threads are only {gauge("b1", "requestThreads")}% busy, with about {min(${THROUGHPUT}, ${OFFERED})} records per second.`,
-      ko: `이제 요청 하나에 레코드 {${PER_REQUEST}}개가 실립니다. 초당 레코드 약 {min(${THROUGHPUT}, ${OFFERED})}개를 처리하면서도 같은 스레드의 사용률은 {gauge("b1", "requestThreads")}%에 그칩니다.`,
+      en: `Now a request carries {${PER_REQUEST}} records. The same threads are only {gauge("b1", "requestThreads")}% busy, with about {${RATE_NOW}} records per second.`,
+      ko: `이제 요청 하나에 레코드 {${PER_REQUEST}}개가 실립니다. 초당 레코드 약 {${RATE_NOW}}개를 처리하면서도 같은 스레드의 사용률은 {gauge("b1", "requestThreads")}%에 그칩니다.`,
       holds: `${PER_REQUEST} > 1 && gauge("b1", "requestThreads") < 60`,
       at: 'gauge:requestThreads@b1',
     },

@@ -39,8 +39,8 @@ export const loadCompression: Lesson = {
   },
   situation: [
     {
-      en: 'The load has grown to {offered(1)} records per second, and only about {throughput(3)} are acknowledged. The leaders are spread evenly, but the brokers’ networks are full.',
-      ko: '부하가 초당 레코드 {offered(1)}개로 늘었는데 약 {throughput(3)}개만 ack를 받습니다. 리더는 고르게 분산되어 있지만 브로커의 네트워크가 가득 찼습니다.',
+      en: 'The load has grown to {offered(1)} records per second, and only about {throughput(1)} are acknowledged. The leaders are spread evenly, but the brokers’ networks are full.',
+      ko: '부하가 초당 레코드 {offered(1)}개로 늘었는데 약 {throughput(1)}개만 ack를 받습니다. 리더는 고르게 분산되어 있지만 브로커의 네트워크가 가득 찼습니다.',
       holds: `has(${NETWORK}, bottleneck()) && leaders("orders") == [1, 2, 3]`,
       at: 'gauge:{bottleneck()}',
     },
@@ -130,8 +130,8 @@ export const loadCompression: Lesson = {
       replay: AT_THE_LIMIT,
     },
     {
-      en: `With {${CODEC}}, a record has {${BYTES}} bytes, and the CPU is only {gauge("producer-1", "producerCpu")}% busy. All {${OFFERED}} records per second get through.`,
-      ko: `{${CODEC}} 코덱으로는 레코드가 {${BYTES}}바이트이고 CPU 사용률은 {gauge("producer-1", "producerCpu")}%에 그칩니다. 초당 레코드 {${OFFERED}}개가 모두 전달됩니다.`,
+      en: `With {${CODEC}}, a record has {${BYTES}} bytes, and the CPU is only {gauge("producer-1", "producerCpu")}% busy. The cluster keeps up with {${OFFERED}} records per second.`,
+      ko: `{${CODEC}} 코덱으로는 레코드가 {${BYTES}}바이트이고 CPU 사용률은 {gauge("producer-1", "producerCpu")}%에 그칩니다. 클러스터가 초당 레코드 {${OFFERED}}개를 감당합니다.`,
       holds: 'gauge("producer-1", "producerCpu") < 80',
       at: 'gauge:producerCpu@producer-1',
     },

@@ -37,7 +37,7 @@ export const loadPageCache: Lesson = {
       en: `Broker 1 stores {${LOG_KB}} kB of orders, and its page cache holds {${CACHE_KB}} kB. Now a new group, audit, wants to read the topic from its beginning.`,
       ko: `브로커 1에는 orders가 {${LOG_KB}} kB 저장되어 있고, 페이지 캐시의 크기는 {${CACHE_KB}} kB입니다. 이제 새 그룹 audit이 토픽을 처음부터 읽으려 합니다.`,
       holds: `${LOG_KB} > 2 * ${CACHE_KB}`,
-      at: 'orders-0@b1',
+      at: 'gauge:disk@b1',
     },
   ],
   prediction: {
@@ -111,8 +111,8 @@ export const loadPageCache: Lesson = {
       replay: { until: '0.1', shows: `${diskPart('reading')} == 0` },
     },
     {
-      en: `audit’s records had left the page cache. The disk now spends {${diskPart('reading')}}% of its time reading them. Dirty pages are written back too slowly, so new appends have to wait.`,
-      ko: `audit이 읽을 레코드는 페이지 캐시에서 밀려난 뒤였습니다. 이제 디스크는 시간의 {${diskPart('reading')}}%를 그 읽기에 씁니다. 더티 페이지가 제때 기록되지 못해 새 레코드의 쓰기가 기다립니다.`,
+      en: `audit’s records had left the page cache. Broker 1’s disk now spends {${diskPart('reading')}}% of its time reading them. Dirty pages are written back too slowly, so new appends have to wait.`,
+      ko: `audit이 읽을 레코드는 페이지 캐시에서 밀려난 뒤였습니다. 이제 브로커 1의 디스크는 시간의 {${diskPart('reading')}}%를 그 읽기에 씁니다. 더티 페이지가 제때 기록되지 못해 새 레코드의 쓰기가 기다립니다.`,
       holds: `${diskPart('reading')} > ${diskPart('writing')} && ${IS_SLOWER}`,
       at: 'gauge:disk@b1',
     },

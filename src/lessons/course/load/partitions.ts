@@ -49,7 +49,7 @@ export const loadPartitions: Lesson = {
   },
   situation: [
     {
-      en: `orders must soon take ${LOAD} records per second, of about {round(bytesPerRecord("producer-1") / 1000)} kB each. That seems to fit, because each broker’s card carries {${CARD_KB}} kB/s in each direction.`,
+      en: `orders must soon take ${LOAD} records per second, of about {round(bytesPerRecord("producer-1") / 1000)} kB each. That seems to fit, because each broker’s network card carries {${CARD_KB}} kB/s in each direction.`,
       ko: `orders는 곧 약 {round(bytesPerRecord("producer-1") / 1000)} kB짜리 레코드를 초당 ${LOAD}개 받아야 합니다. 브로커의 네트워크 카드가 방향마다 {${CARD_KB}} kB/s를 전송하니 충분해 보입니다.`,
       holds: `${LOAD} * bytesPerRecord("producer-1") < hardware("networkBytesPerSecond")`,
       at: 'load:producer-1',
@@ -159,8 +159,8 @@ export const loadPartitions: Lesson = {
       at: 'chart:throughput',
     },
     {
-      en: `Replicas set the next limit. Every broker still receives every record, so broker 2’s network in is at {${RECEIVED_KB}} of {${CARD_KB}} kB/s. More partitions cannot lower that, but more brokers can.`,
-      ko: `다음 한계는 복제본이 정합니다. 여전히 모든 브로커가 모든 레코드를 받으므로 브로커 2의 네트워크 수신은 {${CARD_KB}} kB/s 중 {${RECEIVED_KB}} kB/s입니다. 이 값은 파티션이 아니라 브로커를 늘려야 낮아집니다.`,
+      en: `Replicas set another limit. Every broker still receives every record, so broker 2’s network in is at {${RECEIVED_KB}} of {${CARD_KB}} kB/s. More partitions cannot lower that, but more brokers can.`,
+      ko: `복제본이 정하는 한계도 있습니다. 여전히 모든 브로커가 모든 레코드를 받으므로 브로커 2의 네트워크 수신은 {${CARD_KB}} kB/s 중 {${RECEIVED_KB}} kB/s입니다. 이 값은 파티션이 아니라 브로커를 늘려야 낮아집니다.`,
       holds: 'replicationFactor("orders") == brokerCount() && gauge("b2", "networkIn") > 55',
       at: 'gauge:networkIn',
     },

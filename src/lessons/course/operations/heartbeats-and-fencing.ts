@@ -1,4 +1,4 @@
-import type { Lesson } from '../../format/lesson.ts';
+import type { Lesson, Replay } from '../../format/lesson.ts';
 import { CONTROLLERS } from '../../format/stage-look.ts';
 import { kraftCluster, SLOW_MOTION_TIMEOUTS } from '../clusters/kraft.ts';
 import { WRITING } from '../../format/openings.ts';
@@ -6,6 +6,10 @@ import { WRITING } from '../../format/openings.ts';
 const EXPIRED = '"BrokerSessionExpired brokerId=1"';
 const SESSION_S = `first(${EXPIRED}, "sessionTimeoutMs") / 1000`;
 const IS_ELECTED = 'count("LeaderElected topic=orders") > 0';
+const JUST_FENCED: Replay = {
+  until: 'firstAt("BecameLeader topic=orders") + 0.2',
+  shows: 'leader("orders-0") > 1 && !has(brokers(), 1)',
+};
 
 export const fencing: Lesson = {
   format: 1,
@@ -20,8 +24,8 @@ export const fencing: Lesson = {
   reveals: ['controlPlane'],
   situation: [
     {
-      en: 'The checkout team asks how long orders will wait if a broker crashes. Each broker keeps a connection to the active controller, and sends a short request, a heartbeat, at regular intervals.',
-      ko: '결제 팀에서 브로커가 다운되면 주문이 얼마나 지연되는지 묻습니다. 브로커는 액티브 컨트롤러와 연결을 유지하면서 하트비트라는 짧은 요청을 주기적으로 보냅니다.',
+      en: 'The checkout team asks how long orders will wait if a broker crashes. Each broker keeps a connection to the active controller, and sends a short request, a heartbeat, at regular intervals. Each heartbeat refills the ring below the broker.',
+      ko: '결제 팀에서 브로커가 다운되면 주문이 얼마나 지연되는지 묻습니다. 브로커는 액티브 컨트롤러와 연결을 유지하면서 하트비트라는 짧은 요청을 주기적으로 보냅니다. 하트비트가 올 때마다 브로커 아래의 고리가 다시 채워집니다.',
       holds: 'brokers() == [1, 2, 3]',
       at: 'session:b1',
     },
@@ -37,6 +41,7 @@ export const fencing: Lesson = {
       en: 'You kill broker 1, which closes its connections at once. When does orders-0 get a new leader?',
       ko: '브로커 1을 강제 종료하면 연결이 바로 닫힙니다. orders-0의 새 리더는 언제 정해질까요?',
     },
+    replay: JUST_FENCED,
     answers: [
       {
         en: 'When the controller sees the connection close',
@@ -116,10 +121,7 @@ export const fencing: Lesson = {
         'first("LeaderElected topic=orders", "leader") > 1 && seconds("LeaderElected topic=orders", "BrokerFenced brokerId=1") == 0',
       at: 'metadata-log:{controllerHost()}',
       look: CONTROLLERS,
-      replay: {
-        until: 'firstAt("BecameLeader topic=orders") + 0.2',
-        shows: 'leader("orders-0") > 1 && !has(brokers(), 1)',
-      },
+      replay: JUST_FENCED,
     },
     {
       en: 'A restarted broker registers as fenced. It is unfenced only when its heartbeat shows that it has replayed the metadata log up to its own registration.',

@@ -103,8 +103,8 @@ export const lastReplicaStanding: Lesson = {
     ],
   },
   task: {
-    en: `Repair the partition, and enable ELR with this command. \`kafka-features upgrade --feature ${FEATURE}=1\` Then repeat the shutdown and the crash, and find out whether broker 2 can lead.`,
-    ko: `파티션을 복구하고 다음 명령으로 ELR을 켜세요. \`kafka-features upgrade --feature ${FEATURE}=1\` 그다음 같은 정상 종료와 장애를 되풀이해 브로커 2가 리더가 될 수 있는지 알아보세요.`,
+    en: `Repair the partition, and enable ELR with this command. \`kafka-features.sh --bootstrap-server localhost:9092 upgrade --feature ${FEATURE}=1\` Then repeat the shutdown and the crash, and find out whether broker 2 can lead.`,
+    ko: `파티션을 복구하고 다음 명령으로 ELR을 켜세요. \`kafka-features.sh --bootstrap-server localhost:9092 upgrade --feature ${FEATURE}=1\` 그다음 같은 정상 종료와 장애를 되풀이해 브로커 2가 리더가 될 수 있는지 알아보세요.`,
     inOrder: true,
     showsActions: true,
     goals: [
@@ -157,8 +157,9 @@ export const lastReplicaStanding: Lesson = {
       holds: IS_ELECTED,
       at: 'orders-0@b2',
       replay: {
-        until: 'latestAt("BrokerFenced brokerId=2") + 0.1',
-        shows: 'has(elr("orders-0"), 2) && isr("orders-0") == [1]',
+        // The leader learns of the smaller ISR a moment after the controller has committed it.
+        until: 'min(latestAt("BrokerFenced brokerId=2") + 1, latestAt("ProcessKilled host=b1") - 0.001)',
+        shows: 'has(elr("orders-0"), 2) && isr("orders-0") == [1] && !acceptsWrites("orders-0")',
       },
     },
     {

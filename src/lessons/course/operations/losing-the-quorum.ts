@@ -33,6 +33,7 @@ export const losingTheQuorum: Lesson = {
       holds: 'leader("orders-0") == 1 && acknowledged("producer-1") > 0',
       at: 'leader:orders-0',
       look: REPLICAS,
+      reveals: ['producers'],
     },
   ],
   prediction: {
@@ -69,8 +70,8 @@ export const losingTheQuorum: Lesson = {
         ko: '쓰기도 안 되고 리더 선출도 안 된다',
         holds: `${NEXT_RECORD_S} >= 4`,
         reply: {
-          en: `Brokers keep serving with the metadata that they have. The next acknowledgment arrived {${NEXT_RECORD_S}} seconds after the controller resigned.`,
-          ko: `브로커는 이미 가진 메타데이터로 계속 동작합니다. 컨트롤러가 사임하고 {${NEXT_RECORD_S}}초 뒤에 다음 ack가 도착했습니다.`,
+          en: `Brokers keep serving with the metadata that they have, so an acknowledgment arrived {${NEXT_RECORD_S}} seconds after the controller resigned. Writes stopped only when broker 1 failed too.`,
+          ko: `브로커는 이미 가진 메타데이터로 계속 동작하므로, 컨트롤러가 사임하고 {${NEXT_RECORD_S}}초 뒤에도 ack가 도착했습니다. 쓰기는 브로커 1까지 다운되고 나서야 멈췄습니다.`,
           holds: `${NEXT_RECORD_S} < 4`,
           at: 'producer-1',
           look: REPLICAS,
@@ -144,7 +145,7 @@ export const losingTheQuorum: Lesson = {
       },
     },
     {
-      en: 'With a quorum again, the active controller first waited for each broker’s heartbeat, its regular sign of life. It elected broker {leader("orders-0")} as the leader {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds after taking over.',
+      en: 'With a quorum again, the active controller first waited for each broker’s heartbeat, its regular sign of life. It took {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)} seconds to elect broker {leader("orders-0")} as the leader.',
       ko: '쿼럼이 돌아오자 액티브 컨트롤러는 브로커가 살아 있다고 알리는 신호인 하트비트부터 기다렸습니다. 이어받고 {round(since("ControllerActivated") - since("LeaderElected topic=orders"), 1)}초 뒤에 브로커 {leader("orders-0")}(을)를 선출했습니다.',
       holds: 'since("ControllerActivated") > since("BrokerSessionExpired brokerId=1")',
       at: 'metadata-record:{latest("LeaderElected topic=orders", "metadataOffset")}',

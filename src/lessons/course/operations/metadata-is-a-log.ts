@@ -118,6 +118,7 @@ export const metadataLog: Lesson = {
   solution: [
     { command: { type: 'pauseProcess', machine: 'b3' } },
     {
+      button: { en: 'Create the topic payments', ko: 'payments 토픽 만들기' },
       when: 'brokers() == [1, 2]',
       command: { type: 'createTopic', topic: 'payments', partitionCount: 1, replicationFactor: 2 },
     },

@@ -1,5 +1,5 @@
 import { consumerOf, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../format/lesson.ts';
+import type { Lesson, Replay } from '../../format/lesson.ts';
 import { READING } from '../../format/openings.ts';
 
 const TO_ORDER = 'seconds("BrokerRegistered brokerId=3", "ReassignmentStarted topic=orders")';
@@ -9,6 +9,10 @@ const toReplica = (partition: number): string =>
 const ONLY_BY_ORDER = `(${toReplica(0)} >= ${TO_ORDER} || ${toReplica(1)} >= ${TO_ORDER})`;
 const FIRST_OFFSET = 'first("RecordsAppended brokerId=3 topic=orders", "baseOffset")';
 const MOVED = 'orders-{latest("ReassignmentCompleted topic=orders", "partition")}';
+const STILL_EMPTY: Replay = {
+  until: 'firstAt("ReassignmentStarted topic=orders") - 1',
+  shows: 'has(brokers(), 3) && !has(replicas("orders-0"), 3)',
+};
 
 export const newBroker: Lesson = {
   format: 1,
@@ -56,6 +60,7 @@ export const newBroker: Lesson = {
       en: 'Broker 3 joins the cluster, and you do nothing else. What will it store?',
       ko: '브로커 3을 넣기만 하고 아무것도 하지 않으면, 브로커 3에는 무엇이 저장될까요?',
     },
+    replay: STILL_EMPTY,
     answers: [
       {
         en: 'Its share, because Kafka moves partitions',
@@ -84,10 +89,10 @@ export const newBroker: Lesson = {
         ko: '예전 주문은 옮기지 않으므로 새 주문을 저장한다',
         holds: `!${ONLY_BY_ORDER} && ${FIRST_OFFSET} > 0`,
         reply: {
-          en: `A replica contains the whole log, not part of it. Broker 3 replicated ${MOVED} starting at offset {${FIRST_OFFSET}}.`,
-          ko: `복제본은 로그의 일부가 아니라 전체입니다. 브로커 3도 ${MOVED} 전체를 오프셋 {${FIRST_OFFSET}}부터 복제했습니다.`,
-          holds: `${FIRST_OFFSET} == 0`,
-          at: `${MOVED}@b3`,
+          en: `New orders go only to a partition’s replicas, and broker 3 had none. The replica that you gave it later holds the whole log, from offset {${FIRST_OFFSET}}.`,
+          ko: `새 주문은 파티션의 복제본에만 저장되는데, 브로커 3에는 복제본이 없었습니다. 나중에 할당받은 복제본에는 오프셋 {${FIRST_OFFSET}}부터 로그 전체가 들어 있습니다.`,
+          holds: `${ONLY_BY_ORDER} && ${FIRST_OFFSET} == 0`,
+          at: 'b3',
         },
       },
     ],
@@ -129,10 +134,7 @@ export const newBroker: Lesson = {
       ko: `브로커 3은 클러스터에 들어온 뒤 {${TO_ORDER}}초 동안 비어 있었습니다. 파티션의 복제본 목록을 바꾸는 재할당을 요청하고 나서야 일을 맡았습니다.`,
       holds: ONLY_BY_ORDER,
       at: 'b3',
-      replay: {
-        until: 'firstAt("ReassignmentStarted topic=orders") - 1',
-        shows: 'has(brokers(), 3) && !has(replicas("orders-0"), 3)',
-      },
+      replay: STILL_EMPTY,
     },
     {
       en: `It became an extra follower of ${MOVED}, and fetched the whole log from offset {${FIRST_OFFSET}} in order to join the ISR.`,
@@ -140,8 +142,9 @@ export const newBroker: Lesson = {
       holds: `${FIRST_OFFSET} == 0`,
       at: `${MOVED}@b3`,
       replay: {
-        until: 'firstAt("RecordsAppended brokerId=3 topic=orders") + 0.1',
-        shows: 'logEndOffset("orders-0", 3) > 0 && size(replicas("orders-0")) == 3',
+        // The response with the whole log has nearly arrived.
+        until: 'firstAt("RecordsAppended brokerId=3 topic=orders") - 0.05',
+        shows: 'logEndOffset("orders-0", 3) == 0 && size(replicas("orders-0")) == 3',
       },
     },
     {

@@ -116,12 +116,15 @@ export const replacingADisk: Lesson = {
       en: 'Until a replaced broker has caught up, its partitions tolerate one failure less. A partition with only one replica would have lost everything.',
       ko: '교체한 브로커가 따라잡을 때까지 그 파티션이 견디는 장애는 하나 줄어듭니다. 복제본이 하나뿐인 파티션이었다면 전부 잃었을 것입니다.',
       general: true,
-      replay: { until: 'latestAt("ProcessStarting host=b2")', shows: 'size(isr("orders-0")) == 2' },
+      replay: {
+        until: 'latestAt("BecameFollower topic=orders brokerId=2")',
+        shows: 'size(isr("orders-0")) == 2 && logEndOffset("orders-0", 2) == 0',
+      },
       at: 'b2',
     },
     {
-      en: 'Broker 2 fetched the log from the leader, starting at offset 0, and rejoined the ISR. No acknowledged record was lost.',
-      ko: '브로커 2는 리더의 로그를 오프셋 0부터 가져와 ISR에 돌아왔습니다. ack를 받은 레코드는 하나도 유실되지 않았습니다.',
+      en: 'Broker 2 fetched the log from the leader, starting at offset 0, and the controller added it to the ISR. No acknowledged record was lost.',
+      ko: '브로커 2가 리더의 로그를 오프셋 0부터 가져오자, 컨트롤러가 브로커 2를 ISR에 추가했습니다. ack를 받은 레코드는 하나도 유실되지 않았습니다.',
       holds: 'value("orders-0", 0, 2) == opening(value("orders-0", 0)) && lost() == 0',
       at: 'orders-0@b2',
       replay: {

@@ -1,5 +1,5 @@
 import { consumerOf, ordersTopic, orderProducer, threeBrokers } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson, Move } from '../../format/lesson.ts';
+import type { Lesson, Move, Replay } from '../../format/lesson.ts';
 import { READING } from '../../format/openings.ts';
 
 const BROKERS = [1, 2, 3] as const;
@@ -9,6 +9,10 @@ const TO_EXIT = 'seconds("ProcessStopping host=b1", "ProcessExited host=b1")';
 /** The time that broker 1 kept running after another broker became the leader. */
 const STILL_RAN = `round(${TO_EXIT} - ${TO_ELECTION}, 1)`;
 const HANDED_OVER = `${TO_ELECTION} <= ${TO_EXIT}`;
+const HANDOVER: Replay = {
+  until: `firstAt("${ELECTED}") + 0.1`,
+  shows: 'leader("orders-0") != 1 && process("b1") == "stopping"',
+};
 const isBack = (brokerId: number): string => `count("ProcessStarted host=b${brokerId}") > 0`;
 const ALL_IN_SYNC = 'size(isr("orders-0")) == 3';
 /** ZooKeeper still lists a recently killed broker, so each must have stopped and rejoined the ISR. */
@@ -68,8 +72,8 @@ export const rollingUpgrade: Lesson = {
       reveals: ['producers'],
     },
     {
-      en: 'A write with acks=all needs at least {config("orders", "min.insync.replicas")} in-sync replicas.',
-      ko: 'acks=all로 쓰려면 동기화된 복제본이 {config("orders", "min.insync.replicas")}개 이상 필요합니다.',
+      en: 'This topic’s min.insync.replicas is {config("orders", "min.insync.replicas")}, so a write with acks=all needs that many in-sync replicas.',
+      ko: '이 토픽은 min.insync.replicas 설정에 따라, acks=all로 쓰려면 동기화된 복제본이 {config("orders", "min.insync.replicas")}개 이상 필요합니다.',
       holds: 'config("orders", "min.insync.replicas") == "2"',
       at: 'isr:orders-0',
     },
@@ -79,6 +83,7 @@ export const rollingUpgrade: Lesson = {
       en: 'You shut down the leader, broker 1, gracefully (SIGTERM). When does orders-0 get its next leader?',
       ko: '리더인 브로커 1을 정상 종료합니다. orders-0의 새 리더는 언제 정해질까요?',
     },
+    replay: HANDOVER,
     answers: [
       {
         en: 'When broker 1’s session has expired',
@@ -157,7 +162,7 @@ export const rollingUpgrade: Lesson = {
       ko: `브로커 1은 내려가기 전에 컨트롤러에 알렸습니다. orders-0의 새 리더가 정해지고 {${STILL_RAN}}초 뒤에야 브로커 1이 내려갔습니다.`,
       holds: HANDED_OVER,
       at: 'leader:orders-0',
-      replay: { until: `firstAt("${ELECTED}") + 0.1`, shows: 'leader("orders-0") != 1 && process("b1") == "stopping"' },
+      replay: HANDOVER,
     },
     {
       en: 'Writes needed only two in-sync replicas, so one broker at a time could be down. Two at once would have stopped writes.',

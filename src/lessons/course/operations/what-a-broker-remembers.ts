@@ -6,7 +6,7 @@ const HIGH_WATERMARK = 'checkpoint("orders-0", 2, "replication-offset-checkpoint
 const FETCHED = 'RecordsAppended topic=orders partition=0 brokerId=2 role=follower';
 const FETCHED_FROM = `first("${FETCHED}", "baseOffset")`;
 const RISES = 'HighWatermarkAdvanced topic=orders partition=0 brokerId=2 role=follower';
-const FIRST_FETCHED = `record:orders-0@b2#{${FETCHED_FROM}}`;
+const LAST_KEPT = `record:orders-0@b2#{${FETCHED_FROM} - 1}`;
 const HIGH_WATERMARK_FILE = 'replication-offset-checkpoint:orders-0@b2';
 const ON_DISK: StageLook = { stage: 'disk', broker: 2 };
 /** Broker 2 has its role and has read the file, but no Fetch response has raised its high watermark yet. */
@@ -48,8 +48,8 @@ export const whatABrokerRemembers: Lesson = {
   reveals: ['offsets'],
   situation: [
     {
-      en: 'Broker 2 was killed, but its files are intact. Its log end offset for orders-0 is {logEndOffset("orders-0", 2)}.',
-      ko: '브로커 2가 강제 종료되었습니다. 파일은 그대로여서, orders-0의 로그는 {logEndOffset("orders-0", 2)}에서 끝납니다.',
+      en: 'Broker 2 was killed, but its files are intact. Its last record in orders-0 has offset {logEndOffset("orders-0", 2) - 1}, so its log end offset is {logEndOffset("orders-0", 2)}.',
+      ko: '브로커 2가 강제 종료되었지만 파일은 그대로입니다. orders-0의 마지막 레코드가 오프셋 {logEndOffset("orders-0", 2) - 1}에 있으므로 로그 끝 오프셋은 {logEndOffset("orders-0", 2)}입니다.',
       holds: 'process("b2") == "killed"',
       at: 'page-cache:orders-0@b2',
     },
@@ -72,10 +72,7 @@ export const whatABrokerRemembers: Lesson = {
       en: 'Broker 2 restarts. From which offset does it fetch?',
       ko: '브로커 2가 다시 시작합니다. 어느 오프셋부터 레코드를 가져갈까요?',
     },
-    replay: {
-      until: `firstAt("${FETCHED}") + 0.1`,
-      shows: 'logEndOffset("orders-0", 2) > opening(logEndOffset("orders-0", 2))',
-    },
+    replay: JUST_STARTED,
     answers: [
       {
         en: 'From 0, the start of the leader’s log',
@@ -85,7 +82,7 @@ export const whatABrokerRemembers: Lesson = {
           en: `A crash does not invalidate the log. Broker 2 verified its log, kept it and fetched from offset {${FETCHED_FROM}}.`,
           ko: `비정상 종료되었다고 로그를 못 쓰게 되지는 않습니다. 브로커 2는 로그를 검사해 그대로 두고, {${FETCHED_FROM}}부터 가져갔습니다.`,
           holds: `${FETCHED_FROM} > 0`,
-          at: FIRST_FETCHED,
+          at: LAST_KEPT,
         },
       },
       {
@@ -96,7 +93,7 @@ export const whatABrokerRemembers: Lesson = {
           en: 'Kafka did that before version 0.11, and it could lose records. Today, a follower truncates only where its log diverges from the leader’s.',
           ko: '카프카 0.11 전에는 예상한 대로 잘라 냈고, 그래서 레코드를 잃기도 했습니다. 지금은 리더의 로그와 불일치하는 부분만 잘라 냅니다.',
           holds: 'count("LogTruncated topic=orders brokerId=2") == 0',
-          at: FIRST_FETCHED,
+          at: LAST_KEPT,
         },
       },
       {
@@ -107,7 +104,7 @@ export const whatABrokerRemembers: Lesson = {
           en: 'Correct. The broker finds its log end offset in the log itself, so it needs no checkpoint for that.',
           ko: '맞습니다. 로그 끝 오프셋은 로그 자체에서 알 수 있으므로 다른 파일이 필요 없습니다.',
           holds: `${FETCHED_FROM} == opening(logEndOffset("orders-0", 2))`,
-          at: FIRST_FETCHED,
+          at: LAST_KEPT,
         },
       },
     ],
