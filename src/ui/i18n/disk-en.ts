@@ -96,7 +96,7 @@ export const diskEn = {
   index: {
     name: 'Sparse index',
     file: '(.index file)',
-    none: 'No entry. Kafka adds one only every index.interval.bytes.',
+    none: 'No index entry. Kafka adds one only every index.interval.bytes.',
     offset: (offset: number) => `offset ${offset}`,
     position: (position: number) => `byte ${position.toLocaleString('en')}`,
     more: (count: number) => `Index entries that point into these batches: ${count + 1}`,

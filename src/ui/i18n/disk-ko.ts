@@ -83,7 +83,7 @@ export const diskKo: Widened<typeof diskEn> = {
   index: {
     name: '희소 인덱스',
     file: '(.index 파일)',
-    none: '항목이 없습니다. index.interval.bytes마다 하나씩만 추가합니다.',
+    none: '인덱스 항목이 없습니다. index.interval.bytes마다 하나씩만 추가합니다.',
     offset: (offset) => `오프셋 ${offset}`,
     position: (position) => `바이트 ${position.toLocaleString('en')}`,
     more: (count) => `이 배치들을 가리키는 인덱스 항목: ${count + 1}개`,

@@ -45,8 +45,8 @@ export const loadBatching: Lesson = {
   },
   situation: [
     {
-      en: `These brokers are small on purpose: a network card carries {${CARD_KB}} kB/s each way. The four gauges under each broker show how busy it is.`,
-      ko: `일부러 저사양 브로커를 씁니다. 네트워크 카드는 방향마다 {${CARD_KB}} kB/s를 전송하며, 브로커 아래의 게이지 네 개는 얼마나 바쁜지를 보여 줍니다.`,
+      en: `These brokers are small on purpose: a network card carries {${CARD_KB}} kB/s each way. The gauges under the brokers show how busy they are.`,
+      ko: `일부러 저사양 브로커를 씁니다. 네트워크 카드는 방향마다 {${CARD_KB}} kB/s를 전송하며, 브로커 아래의 게이지는 얼마나 바쁜지를 보여 줍니다.`,
       holds: 'bottleneck() == "none"',
       at: 'gauge:networkIn',
     },

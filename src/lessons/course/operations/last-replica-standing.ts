@@ -158,7 +158,7 @@ export const lastReplicaStanding: Lesson = {
       at: 'orders-0@b2',
       replay: {
         // The leader learns of the smaller ISR a moment after the controller has committed it.
-        until: 'min(latestAt("BrokerFenced brokerId=2") + 1, latestAt("ProcessKilled host=b1") - 0.001)',
+        until: 'latestAt("ProcessExited host=b2")',
         shows: 'has(elr("orders-0"), 2) && isr("orders-0") == [1] && !acceptsWrites("orders-0")',
       },
     },

@@ -60,7 +60,7 @@ export const rollingUpgrade: Lesson = {
   situation: [
     {
       en: 'A security fix must be on every broker tonight. Broker {leader("orders-0")} is the leader of orders-0, and brokers {isr("orders-0")} are in sync.',
-      ko: '오늘 밤 안에 모든 브로커에 보안 패치를 적용해야 합니다. orders-0의 리더는 브로커 {leader("orders-0")}이고, {isr("orders-0")}(이)가 동기화되어 있습니다.',
+      ko: '오늘 밤 안에 모든 브로커에 보안 패치를 적용해야 합니다. orders-0의 리더는 브로커 {leader("orders-0")}이고, 브로커 {isr("orders-0")}(이)가 동기화되어 있습니다.',
       holds: `leader("orders-0") == 1 && ${ALL_IN_SYNC}`,
       at: 'leader:orders-0',
     },
@@ -128,7 +128,7 @@ export const rollingUpgrade: Lesson = {
       ...BROKERS.map((id) => ({ en: `Broker ${id} has restarted`, ko: `브로커 ${id} 재시작`, when: isBack(id) })),
       {
         en: 'Every broker shut down gracefully and is back in sync, with no leader failure and no write rejected for too few replicas',
-        ko: '모두 정상 종료했다가 다시 동기화된다. 리더 장애도, 복제본이 모자라 거부된 쓰기도 없다',
+        ko: '모두 정상 종료하고, 쓰기 거부 없이 다시 동기화된다',
         when: `${BROKERS.map(tookItsTurn).join(' && ')} && ${ALL_IN_SYNC} && ${UNNOTICED}`,
       },
     ],

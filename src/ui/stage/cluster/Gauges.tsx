@@ -4,6 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { byteRateText, figureText, percentText } from '../../../projection/load/figure-text.ts';
 import { busiestGauge, type GaugeId } from '../../../projection/load/finding.ts';
 import { BROKER_RESOURCES, type BrokerResource } from '../../../projection/load-view.ts';
+import { isAbout } from '../../../projection/story/narration/report-subject.ts';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
 import { bottomOf, clamp, rightOf } from '../../layout/geometry.ts';
 import { GAUGE_HEIGHT, type GridColumn, type GridFrame } from './grid-frame.ts';
@@ -141,7 +142,7 @@ function GaugeRow({
 interface GaugeProps {
   readonly frame: GridFrame;
   readonly column: GridColumn;
-  /** With null, it shows the broker's bottleneck, or else its busiest gauge. */
+  /** With null, it shows the gauge that a lesson is about, the broker's bottleneck, or else its busiest gauge. */
   readonly resource: BrokerResource | null;
   readonly row: number;
   readonly place: string;
@@ -157,8 +158,12 @@ function Gauge({ frame, column, resource: wanted, row, place, isStop, onFocus }:
   const limit = usePlayground((state) =>
     BROKER_RESOURCES.find((one) => isBottleneck(state, host, one, broker?.gauges[one].use ?? 0)),
   );
-  const resource = wanted ?? limit ?? busiestGauge(broker === undefined ? [] : [broker])?.resource ?? 'networkOut';
-  const subject = useSubject({ kind: 'gauge', host, ...(wanted === null ? {} : { name: wanted }) });
+  const discussed = usePlayground(({ uiState: { subjects } }) =>
+    BROKER_RESOURCES.find((name) => subjects !== null && isAbout({ about: [{ kind: 'gauge', host, name }] }, subjects)),
+  );
+  const resource =
+    wanted ?? discussed ?? limit ?? busiestGauge(broker === undefined ? [] : [broker])?.resource ?? 'networkOut';
+  const subject = useSubject({ kind: 'gauge', host, name: resource });
   const [isOpen, setOpen] = useState(false);
   if (broker === undefined) return null;
   const { use, parts } = broker.gauges[resource];

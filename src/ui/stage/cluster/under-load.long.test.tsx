@@ -212,6 +212,17 @@ test('on a phone, each broker shows its busiest gauge by name', async () => {
   expect(page.all('.load-slider input')).toHaveLength(1);
 });
 
+test('on a phone, each broker shows the gauge that a lesson is about', async () => {
+  const page = await openUnderLoad('kraft', 390);
+  setUiState(page.store, { subjects: [{ kind: 'gauge', name: 'disk' }] });
+  await page.play(0);
+  expect(page.all('.gauge[data-subject]').map(({ dataset }) => dataset['gauge'])).toEqual([
+    'b1 disk',
+    'b2 disk',
+    'b3 disk',
+  ]);
+});
+
 test('twelve partitions fold into counts, whose menu selects another row', async () => {
   const page = await openUnderLoad();
   const newReplicas = Array.from({ length: 11 }, (_, p) => [1, 2, 3].map((i) => ((p + i) % 3) + 1));

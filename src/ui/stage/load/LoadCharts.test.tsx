@@ -107,8 +107,11 @@ test('the arrow keys read out an earlier second, and Enter seeks to it', async (
 
 test('a phone shows the chart that the lesson is about', async () => {
   const { texts, store, settle } = await open('phone', { ...LOAD, acknowledgment: null });
+  const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
+  onTestFinished(() => scroll.mockRestore());
   setUiState(store, { subjects: [{ kind: 'chart', name: 'acknowledgment' }] });
   await settle();
+  expect(scroll).toHaveBeenCalledOnce();
   expect(texts('figure[data-subject] p')).toEqual(['No record was acknowledged in the last 3 s.']);
   expect(texts('figure')).toHaveLength(1);
 });

@@ -1,4 +1,4 @@
-import { useMemo, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { clockStartUs } from '../../../app/store/selectors.ts';
 import { figureText } from '../../../projection/load/figure-text.ts';
 import { CHARTED_SECONDS, type LoadPoint } from '../../../projection/load-view.ts';
@@ -38,6 +38,11 @@ export function LoadCharts({ form }: { readonly form: Form }) {
   const subject = CHARTS.find((name) => outlined[name] !== undefined);
   const [choice, setChoice] = useState<{ readonly name: ChartName; readonly subject: ChartName | undefined }>();
   const chosen = subject !== undefined && subject !== choice?.subject ? subject : (choice?.name ?? 'throughput');
+  const element = useRef<HTMLElement>(null);
+  // The charts carry no paragraph's number, which is what a small stage otherwise scrolls to.
+  useEffect(() => {
+    if (subject !== undefined) element.current?.scrollIntoView({ block: 'nearest' });
+  }, [subject]);
   if (form === 'embed')
     return (
       <p className="load-rates" data-subject={outlined.throughput}>
@@ -50,7 +55,7 @@ export function LoadCharts({ form }: { readonly form: Form }) {
     acknowledgment: <AcknowledgmentChart isShort={form === 'narrow'} />,
   };
   return (
-    <section className="load-charts" data-form={form} aria-label={charts.label}>
+    <section ref={element} className="load-charts" data-form={form} aria-label={charts.label}>
       {form === 'phone' ? (
         <RadioSwitch
           className="load-chart-tabs"

@@ -25,7 +25,8 @@ export function SubjectMark({ scene }: { readonly scene: object }) {
     // Projector mode zooms the page.
     const zoom = origin.width / root.offsetWidth || 1;
     const [left, top, width, height] = [
-      subject.left - origin.left,
+      // A part that is still sliding in must not widen the stage.
+      Math.min(subject.left - origin.left, origin.width - subject.width),
       Math.max(subject.top - origin.top, MARK_OVERHANG * zoom),
       subject.width,
       subject.height,
