@@ -144,11 +144,7 @@ export function lessonGuide(playground: Playground): LessonGuide {
     },
     replay: (text) => {
       const open = current();
-      if (open === null) return;
-      const at = open.steps.findIndex((step) =>
-        'text' in step ? step.text.place === text?.place : step.kind === 'reply' && text === null,
-      );
-      turnTo({ ...open, at });
+      if (open !== null) turnTo({ ...open, at: stepShowing(open, text) });
     },
     hint: () => {
       const { open } = store.getState();
@@ -291,4 +287,11 @@ function hasReadings({ values }: OpenLesson): boolean {
 
 export function canShowMove({ lesson, isShowing, progress }: OpenLesson): boolean {
   return lesson.hidesSolution !== true && !isShowing && progress.given < lesson.solution.length;
+}
+
+/** Returns the index of a statement's step, or with null that of the verdict. */
+function stepShowing({ steps }: OpenLesson, text: LessonText | null): number {
+  return steps.findIndex((step) =>
+    text === null ? step.kind === 'reply' : 'text' in step && step.text.place === text.place,
+  );
 }
