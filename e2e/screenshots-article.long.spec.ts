@@ -1,5 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { ARTICLES, figuresOf, type Article } from '../src/manual/figures.test-support.ts';
+import { clippedTexts } from './clipped-texts.ts';
 import { installTestFonts } from './fonts.ts';
 import { manualPicture } from './manual-picture.ts';
 import { holdMachines, loadPage } from './page-actions.ts';
@@ -51,6 +52,8 @@ for (const language of process.env['HIGHWATER_RETAKE'] === undefined ? ['en'] : 
           await waitForFrames(page, 30);
           await manualPicture(page.locator('.embed'), `figures/${picture}-${language}`);
           expect.soft(await scrolledParts(page), picture).toEqual([]);
+          const clippedRecords = (await clippedTexts(page)).filter((text) => text.startsWith('log-cell'));
+          expect.soft(clippedRecords, picture).toEqual([]);
           if (language === 'en') {
             const controls = page.locator('.main :is(.btn:not(:disabled, .icon), .control-pill, .load-slider):visible');
             const expected = (CONTROLS[picture] ?? []).map((start) => new RegExp(`^${start}`));

@@ -3,6 +3,7 @@ import { isTaught } from '../../../app/store/selectors.ts';
 import type { Lane } from '../../../projection/lanes/lane.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { usePanelStrings, usePlayground } from '../../context/playground-context.tsx';
+import { measure } from '../../interactions/measure.ts';
 import { useSize } from '../../interactions/use-size.ts';
 import { Log, LogCell, RecordKey } from '../shared/Log.tsx';
 import { LessonMarks } from '../shared/CardParts.tsx';
@@ -10,14 +11,18 @@ import { useIsScripted } from '../../messages/use-is-scripted.ts';
 import { useSubject } from '../shared/use-subject.ts';
 
 const MIN_SLOTS = 4;
+const VALUE_STYLE = { size: 13, bold: true } as const;
+/** A cell's border and padding, and the gap to the next cell. */
+const AROUND_VALUE_PX = 14;
 
 /** Draws the newest readable records of a log, the free slot at its end, and the consumer's position. */
 export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slotWidth: number }) {
   const isScripted = useIsScripted();
   const { plainLog, stage } = usePanelStrings();
   const list = useRef<HTMLDivElement>(null);
-  const slotCount = Math.max(MIN_SLOTS, Math.floor((useSize(list)?.width ?? 0) / slotWidth));
   const all = usePlayground(({ focus }) => focus?.lanes?.logs.find(({ key }) => key === lane.key)?.records) ?? [];
+  const fittingWidth = Math.max(slotWidth, ...all.map(({ value }) => widthForNumbered(value ?? '')));
+  const slotCount = Math.max(MIN_SLOTS, Math.floor((useSize(list)?.width ?? 0) / fittingWidth));
   const isNamed = usePlayground((state) => isTaught(state, 'partition'));
   const hasBroker = usePlayground((state) => isTaught(state, 'broker'));
   const hasKeys = usePlayground((state) => isTaught(state, 'key'));
@@ -79,6 +84,16 @@ export function LogCard({ lane, slotWidth }: { readonly lane: Lane; readonly slo
       </Log>
     </section>
   );
+}
+
+/**
+ * Returns the slot width at which a sample value such as `order #1042` fits on one line, and 0 for any other value.
+ * Sample values differ only at their end, so they must not be cut. Zeros keep the width the same from record to record.
+ */
+function widthForNumbered(value: string): number {
+  return /^\p{L}+ #\d+ *$/u.test(value)
+    ? measure(value.trimEnd().replaceAll(/\d/g, '0'), VALUE_STYLE) + AROUND_VALUE_PX
+    : 0;
 }
 
 function RecordCell({
