@@ -160,6 +160,7 @@ export const partitionsEn = {
     processed: 'Processed',
     waiting: (count: number) => `${count} more`,
     nothingToProcess: 'Nothing to process',
+    fetching: 'Fetching records…',
     resuming: 'Asking where to resume…',
     stillAssigned: 'still assigned',
     static: 'Static member',

@@ -157,6 +157,7 @@ export const partitionsKo: typeof partitionsEn = {
     processed: '처리함',
     waiting: (count) => `${count}개 대기`,
     nothingToProcess: '처리할 레코드 없음',
+    fetching: '레코드 가져오는 중…',
     resuming: '다시 읽을 위치 확인 중…',
     stillAssigned: '아직 할당됨',
     static: '정적 멤버',

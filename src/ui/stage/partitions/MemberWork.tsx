@@ -18,6 +18,7 @@ export function MemberWork({ member, note }: { readonly member: Member; readonly
     return own !== undefined && offset < (own.position ?? 0) && offset >= (own.committed ?? 0);
   });
   const isResuming = partitions.length > 0 && partitions.every(({ position }) => position === null);
+  const isBehind = partitions.some(({ lag }) => lag !== null && lag > 0);
   // The page cannot see what a real consumer does with its records.
   if (process === null && note === undefined) return null;
   return (
@@ -36,7 +37,7 @@ export function MemberWork({ member, note }: { readonly member: Member; readonly
           <WorkBar host={host} />
         </>
       ) : (
-        <p className="note">{isResuming ? texts.resuming : texts.nothingToProcess}</p>
+        <p className="note">{isResuming ? texts.resuming : isBehind ? texts.fetching : texts.nothingToProcess}</p>
       )}
     </div>
   );
