@@ -10,8 +10,6 @@ const ABOUT_A_BROKER: Readonly<Record<string, readonly string[]>> = {
   'topic-names': ['situation[1]'],
   'one-replica': ['situation[1]', 'reply[0]'],
   'two-replicas': ['situation[1]', 'reply[2]'],
-  'in-sync-replicas': ['situation[1]'],
-  'find-the-leader': ['explanation[1]'],
   'new-broker': ['situation[0]', 'reply[0]', 'reply[1]', 'reply[2]', 'explanation[0]'],
   'replacing-a-disk': ['explanation[0]'],
   'offsets-topic-unavailable': ['script[0]'],

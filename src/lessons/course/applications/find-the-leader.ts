@@ -53,8 +53,8 @@ export const findTheLeader: Lesson = {
       at: 'producer',
     },
     {
-      en: 'The service has to write to orders, but the leader of that partition is broker 3.',
-      ko: '이 서비스는 orders에 써야 하는데, 그 파티션의 리더는 브로커 3입니다.',
+      en: 'The service has to write to orders, but the leader of its only partition is broker 3.',
+      ko: '이 서비스는 orders에 써야 하는데, 하나뿐인 파티션의 리더는 브로커 3입니다.',
       holds: 'leader("orders-0") == 3',
       at: 'orders-0@b3',
     },
@@ -99,6 +99,7 @@ export const findTheLeader: Lesson = {
         },
       },
     ],
+    replay: { until: `firstAt("${LEADER_STEP}")`, shows: IS_CONNECTED },
   },
   task: {
     en: 'Get the first orders through. Then find out whether the producer can restart while broker 1 is down, and make sure that it can.',
@@ -154,7 +155,8 @@ export const findTheLeader: Lesson = {
       en: 'A running client does not miss its bootstrap server, because it knows the other brokers. A list with one address therefore fails only at the next restart.',
       ko: '실행 중인 클라이언트는 다른 브로커들을 알고 있어서 부트스트랩 서버가 없어도 됩니다. 그래서 주소를 하나만 적은 문제는 다음 재시작 때에야 드러납니다.',
       general: true,
-      at: 'b1',
+      at: 'producer',
+      replay: { until: 'latestAt("ProcessStarting host=producer") - 0.1', shows: HAS_FAILED },
     },
   ],
   remember: {

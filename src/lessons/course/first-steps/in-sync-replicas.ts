@@ -41,7 +41,8 @@ export const inSyncReplicas: Lesson = {
       en: 'From now on, a broker’s name opens a menu with more faults, such as a pause or a broken network link. On a wide screen, the Why? button explains the headline, and the Cluster tab shows every broker.',
       ko: '이제부터 브로커의 이름을 누르면 메뉴가 열립니다. 일시 정지나 네트워크 단절 같은 장애도 낼 수 있습니다. 넓은 화면에서는 ‘왜?’로 원인을, ‘클러스터’ 탭에서 모든 브로커를 볼 수도 있습니다.',
       general: true,
-      at: 'b3',
+      // The headline is about the leader, so this target keeps it, and its Why? button, on the page.
+      at: 'leader:orders-0',
       teaches: ['menus'],
     },
   ],
@@ -124,7 +125,7 @@ export const inSyncReplicas: Lesson = {
       holds: 'count("IsrShrunk topic=orders") > 0',
       at: 'orders-0@b3',
       replay: {
-        until: 'firstAt("IsrChanged topic=orders") - 1',
+        until: 'firstAt("IsrChanged topic=orders") - 2',
         shows: 'has(isr("orders-0"), 3) && logEndOffset("orders-0") > logEndOffset("orders-0", 3)',
       },
     },

@@ -10,7 +10,7 @@ const SECOND_US = 1_000_000;
 
 /**
  * Returns a follower's deadline in the partition in focus, if the leader can enforce it. A follower without heartbeats has
- * the countdown of its session instead.
+ * the countdown of its session instead, unless that ends later.
  */
 export function isrDeadlineOf(
   { view, focus }: PlaygroundState,
@@ -23,8 +23,11 @@ export function isrDeadlineOf(
   if (partition?.isr.includes(brokerId) !== true || broker === undefined) return undefined;
   const diagnosis = diagnosisOf(partition, view);
   const canShrink = diagnosis.kind !== 'unavailable' && diagnosis.isrBlockedBy === null;
-  const isFollowing = broker.process === 'running' && replicaOn(broker, key)?.role === 'follower';
-  return canShrink && isFollowing && isSessionHealthy(view, broker) ? deadline : undefined;
+  const isAlive = broker.process === 'running' || broker.process === 'paused';
+  const isFollowing = isAlive && replicaOn(broker, key)?.role === 'follower';
+  const sessionEndUs = focus?.sessions.find((one) => one.brokerId === brokerId)?.atUs ?? 0;
+  const comesFirst = isSessionHealthy(view, broker) || (deadline.timer?.atUs ?? Infinity) < sessionEndUs;
+  return canShrink && isFollowing && comesFirst ? deadline : undefined;
 }
 
 interface CountdownProps {

@@ -1,5 +1,8 @@
 // @vitest-environment dom
 import { describe, expect, test } from 'vitest';
+import { inSyncReplicas } from '../../../lessons/course/first-steps/in-sync-replicas.ts';
+import { EvaluatedRun } from '../../../runtime/expressions/evaluated-run.ts';
+import { defaultCluster } from '../../../scenario/built-in/default-cluster.ts';
 import { textsOf } from '../../lessons/live-page.test-support.tsx';
 import { openStage } from '../../menus/menus.test-support.tsx';
 
@@ -40,6 +43,19 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     ]);
     expect(last.slice(1, 5).map(([, ms], i) => ms - (last[i]?.[1] ?? 0))).toEqual([1000, 1000, 1000, 1000]);
   });
+});
+
+test('a paused follower counts down in the ISR if its session lasts longer', async () => {
+  const { cluster } = inSyncReplicas.run;
+  const run = EvaluatedRun.start({ ...defaultCluster, cluster }, defaultCluster.seed, 30_000_000);
+  const { play, click } = await openStage(run.shown);
+  await click('Broker 2', 'Pause');
+  const seen = new Set<string>();
+  for (let ms = 0; ms < 10_000; ms += 500) {
+    await play(500);
+    seen.add(statusOf('b2'));
+  }
+  expect([...seen]).toEqual(expect.arrayContaining(['paused', 'leaves ISR in 1 s']));
 });
 
 test('a short delay marks the link, and starts no countdown', async () => {
