@@ -108,6 +108,7 @@ export const simpleEn = {
   recordsOf: (brokerId: number, logEnd: number) => `Records on broker ${brokerId}, log end offset ${logEnd}`,
   leaderEpoch: (epoch: number) => (epoch < 0 ? 'no leader epoch yet' : `leader epoch ${epoch}`),
   notFlushed: (count: number) => (count <= 0 ? 'all flushed' : `${count} not flushed`),
+  pageCacheErased: 'page cache erased',
   producer: 'Producer',
   producerIs: { off: 'The producer is powered off.', down: 'The producer is down.' },
   idempotenceOff: 'Idempotence is off',

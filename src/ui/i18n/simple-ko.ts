@@ -97,6 +97,7 @@ export const simpleKo: typeof simpleEn = {
   recordsOf: (brokerId, logEnd) => `브로커 ${brokerId}의 레코드, 로그 끝 오프셋 ${logEnd}`,
   leaderEpoch: (epoch) => (epoch < 0 ? '리더 에포크 없음' : `리더 에포크 ${epoch}`),
   notFlushed: (count) => (count <= 0 ? '모두 플러시됨' : `${count}개 플러시 전`),
+  pageCacheErased: '페이지 캐시 소실',
   producer: '프로듀서',
   producerIs: { off: '프로듀서의 전원이 꺼져 있습니다.', down: '프로듀서가 다운되었습니다.' },
   idempotenceOff: '멱등성 꺼짐',

@@ -67,7 +67,9 @@ function Unflushed({ broker, replica }: OfReplica) {
   const { store } = usePage().playground;
   const { simple } = useStrings().stage;
   const subject = useSubject({ kind: 'unflushed', key: replica.key, host: broker.host });
-  const text = simple.notFlushed(replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset));
+  const count = replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset);
+  // After a power cut, "all flushed" would deny the loss that the tank shows.
+  const text = broker.process === 'off' ? simple.pageCacheErased : simple.notFlushed(count);
   if (!usePlayground((state) => isTaught(state, 'menus') && !state.uiState.isBareEmbed))
     return <small data-subject={subject}>{text}</small>;
   return (

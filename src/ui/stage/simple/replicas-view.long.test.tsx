@@ -208,3 +208,11 @@ test('a small embed has its clients as menus, and omits Details and the posts', 
   expect(texts('.simple-broker h2')).toHaveLength(3);
   expect(texts('.replica-details, .posts, .simple-client')).toEqual([]);
 });
+
+test('a broker without power does not claim that all of its records were flushed', async () => {
+  const { showDetails, texts, send, until } = await open();
+  showDetails();
+  await send({ type: 'powerOff', machine: 'b2' });
+  await until('[data-host=b2] .replica-details', 'page cache erased');
+  expect(texts('[data-host=b2] .replica-details').join()).not.toContain('flushed');
+});
