@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { required } from '../../engine/kernel/assert.ts';
 import { batches } from '../../lessons/course/applications/batches.ts';
+import { whatSendPromises } from '../../lessons/course/applications/what-send-promises.ts';
 import type { Lesson } from '../../lessons/format/lesson.ts';
 import { en } from '../i18n/en.ts';
 import { guideOf } from './guide.ts';
@@ -18,4 +19,11 @@ test.each([
   const lesson: Lesson = { ...open.lesson, solution: [{ command }] };
   taskActions(page.playground, en, { ...open, lesson })[0]?.press();
   expect(page.state.uiState).toMatchObject(uiState);
+});
+
+test('a task in Producer can start the broker that has no card there', async () => {
+  const page = await openLesson(whatSendPromises);
+  await page.startTask();
+  await page.click('Allow two minutes', 'Send an order', 'Start broker 2');
+  await page.untilText('.lesson-remember', 'promises only to try');
 });

@@ -108,8 +108,8 @@ export const whatSendPromises: Lesson = {
         ko: '재시도까지 포함한 전체 전송 시간은 설정 하나가 제한합니다.',
       },
       {
-        en: 'Press “Allow two minutes” and “Send an order”. Then start broker 2.',
-        ko: '‘2분까지 기다리기’와 ‘주문 보내기’를 누른 뒤 브로커 2를 시작하세요.',
+        en: 'Press “Allow two minutes” and “Send an order”. Then press “Start broker 2”.',
+        ko: '‘2분까지 기다리기’와 ‘주문 보내기’를 누른 뒤 ‘브로커 2 시작’을 누르세요.',
       },
     ],
   },
@@ -125,7 +125,13 @@ export const whatSendPromises: Lesson = {
       afterMs: 3000,
       command: send('order #1037'),
     },
-    { when: IS_WAITING, afterMs: 10_000, command: { type: 'start', machine: 'b2' } },
+    {
+      // Producer draws only the leaders, so this broker has no card there.
+      button: { en: 'Start broker 2', ko: '브로커 2 시작' },
+      when: IS_WAITING,
+      afterMs: 10_000,
+      command: { type: 'start', machine: 'b2' },
+    },
   ],
   remember: {
     en: 'send() promises only to try. You know that a record is stored when its callback or Future reports success.',
