@@ -59,7 +59,9 @@ function configsOf({ configs, network }: Clients, host: string, consumer: Consum
 function producerListing({ topic, sampleKeys, transactionState }: ProducerView, configs: ConfigTexts): Listing {
   const isKeyless = sampleKeys?.length === 0;
   const send = [
-    ...(sampleKeys === undefined || isKeyless ? [] : [`// key: e.g. ${sampleKeys.map(javaString).join(', ')}`]),
+    ...(sampleKeys === undefined || isKeyless
+      ? []
+      : [`// key: e.g. ${sampleKeys.slice(0, 3).map(javaString).join(', ')}`]),
     `producer.send(new ProducerRecord<>(${javaString(topic)}, ${isKeyless ? 'null' : 'key'}, value), (metadata, error) -> log(error));`,
   ];
   const lines: readonly (readonly [depth: number, text: string, state?: ProducerView['transactionState']])[] =

@@ -30,7 +30,8 @@ import {
 } from '../../engine/machine/process-kinds.ts';
 import { processorOf } from './project-processor.ts';
 
-const SAMPLE_KEY_COUNT = 3;
+/** A key's place in this list chooses its shape, which has to be the same on every level. */
+const SAMPLE_KEY_COUNT = 12;
 
 /** Returns the `startFailure` of a client's view, or no field if its process has not exited for that reason. */
 export function startFailureOf(runner: Runner): Pick<ProducerView, 'startFailure'> {

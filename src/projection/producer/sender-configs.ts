@@ -13,6 +13,8 @@ export function senderConfigsOf(runner: Runner): SenderConfigs | null {
   const { lingerMs, compression, bufferBytes, maxInFlight, acks, idempotence, transactionalId } = settingsOf(
     config.configs,
   );
+  const hasFinished = running !== null && running.generated >= (config.workload.recordCount ?? Infinity);
+  const recordsPerSecond = hasFinished ? 0 : config.workload.recordsPerSecond;
   return {
     // The settings raise 0 to 1.
     batchSizeBytes: configNumber(config.configs, PRODUCER_DEFAULTS, 'batch.size'),
@@ -24,6 +26,6 @@ export function senderConfigsOf(runner: Runner): SenderConfigs | null {
     isIdempotent: idempotence,
     isTransactional: transactionalId !== null,
     ...(runner.environment.spec.profile.hardware !== null && { isUnderLoad: true }),
-    recordsPerSecond: program.kind === 'producer' ? config.workload.recordsPerSecond : null,
+    recordsPerSecond: program.kind === 'producer' ? recordsPerSecond : null,
   };
 }

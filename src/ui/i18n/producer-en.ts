@@ -102,7 +102,7 @@ export const producerEn = {
     notLeader: 'not the leader',
     nextSequence: (isShort: boolean) => `next ${isShort ? 'seq' : 'sequence'}`,
     epoch: (epoch: number, isShort: boolean) => `${isShort ? '' : 'producer '}epoch ${epoch}`,
-    duplicate: (range: SequenceRange) => `Duplicate ${rangeText(range)}: not stored again`,
+    duplicate: (range: SequenceRange) => `Duplicate seq ${rangeText(range)}: not stored again`,
     storedAgain: 'Stored again',
     willLose: 'The next one will be lost',
   },

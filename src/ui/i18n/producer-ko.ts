@@ -87,7 +87,7 @@ export const producerKo: PanelStrings['producer'] = {
     notLeader: '리더 아님',
     nextSequence: () => '다음 시퀀스',
     epoch: (epoch, isShort) => `${isShort ? '' : '프로듀서 '}에포크 ${epoch}`,
-    duplicate: (range) => `중복 ${rangeText(range)}: 다시 저장하지 않음`,
+    duplicate: (range) => `시퀀스 ${rangeText(range)} 중복: 다시 저장하지 않음`,
     storedAgain: '다시 저장함',
     willLose: '다음 ack가 유실됩니다',
   },

@@ -20,10 +20,13 @@ const EXPECTED: Readonly<Record<string, Readonly<Record<string, Partial<ShownPar
   'high-watermark': { 'explanation[0]': { headline: containing('without broker 3') } },
   'idempotent-producer': {
     'reply[2]': { headline: containing('has those records twice'), outlined: ['orders-0Stored again'] },
-    'explanation[1]': { outlined: ['orders-0next seq 1Duplicate 0: not stored again'] },
+    'explanation[1]': {
+      outlined: ['orders-0next seq 1Duplicate seq 0: not stored again'],
+      stage: containing('Records/s 0'),
+    },
   },
   batches: {
-    'situation[1]': { outlined: [containing('Sent at once')] },
+    'situation[1]': { outlined: [containing('The last batches that were sentSent at once')] },
     'explanation[1]': { outlined: [containing('Sent: time up')] },
   },
   codecs: { 'situation[1]': { stage: containing('compression.type gzip') } },

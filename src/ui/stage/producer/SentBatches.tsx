@@ -9,6 +9,7 @@ import { SHRINK_SETTLES } from './BatchBuffer.tsx';
 /** A narrower row has no bars, and a row below the second width has only two figures for each batch. */
 const ROOMY_WIDTH = 460;
 const NARROW_WIDTH = 340;
+const MIN_LINES_FOR_CAPTION = 4;
 
 interface SentBatchesProps {
   readonly sent: readonly SentBatch[];
@@ -27,7 +28,9 @@ export const SentBatches = memo(function SentBatches({
   width,
 }: SentBatchesProps) {
   const strings = usePanelStrings().producer;
-  const shown = sent.slice(0, Math.max(0, failure === null ? lineCount : lineCount - 1));
+  // Without a caption, the first row reads as the status of the open batch above it.
+  const hasCaption = failure === null && sent.length > 0 && lineCount >= MIN_LINES_FOR_CAPTION;
+  const shown = sent.slice(0, Math.max(0, failure !== null || hasCaption ? lineCount - 1 : lineCount));
   const largestBytes = Math.max(...shown.flatMap(({ uncompressedBytes, sentBytes }) => [uncompressedBytes, sentBytes]));
   // The bars have the scale of the buffer, unless they would be too short to compare.
   const scaleBytes =
@@ -35,34 +38,43 @@ export const SentBatches = memo(function SentBatches({
       ? Math.max(largestBytes, batchSizeBytes)
       : largestBytes;
   return (
-    <ol className="sent-batches" aria-label={strings.rows.sent}>
-      {failure === null ? null : <li className="failed">{strings.rows.failed(failure.recordCount, failure.error)}</li>}
-      {shown.map((batch, i) => (
-        <li key={i}>
-          <Entrance sinceUs={batch.atUs} settles={SHRINK_SETTLES} />
-          <b>
-            {
-              strings.rows.reasons[
-                batch.reason === 'linger' && batch.waitedUs === 0 ? 'atOnce' : (batch.reason ?? 'unknown')
-              ]
-            }
-          </b>
-          {width < ROOMY_WIDTH ? null : (
-            <span className="sent-size">
-              <i
-                style={
-                  {
-                    width: `${(batch.uncompressedBytes / scaleBytes) * 100}%`,
-                    '--ratio': batch.sentBytes / batch.uncompressedBytes,
-                  } as CSSProperties
-                }
-              />
-            </span>
-          )}
-          <span>{figuresOf(batch, width, strings).join(' · ')}</span>
-        </li>
-      ))}
-    </ol>
+    <>
+      {hasCaption ? (
+        <p className="sent-caption" aria-hidden="true">
+          {strings.rows.sent}
+        </p>
+      ) : null}
+      <ol className="sent-batches" aria-label={strings.rows.sent}>
+        {failure === null ? null : (
+          <li className="failed">{strings.rows.failed(failure.recordCount, failure.error)}</li>
+        )}
+        {shown.map((batch, i) => (
+          <li key={i}>
+            <Entrance sinceUs={batch.atUs} settles={SHRINK_SETTLES} />
+            <b>
+              {
+                strings.rows.reasons[
+                  batch.reason === 'linger' && batch.waitedUs === 0 ? 'atOnce' : (batch.reason ?? 'unknown')
+                ]
+              }
+            </b>
+            {width < ROOMY_WIDTH ? null : (
+              <span className="sent-size">
+                <i
+                  style={
+                    {
+                      width: `${(batch.uncompressedBytes / scaleBytes) * 100}%`,
+                      '--ratio': batch.sentBytes / batch.uncompressedBytes,
+                    } as CSSProperties
+                  }
+                />
+              </span>
+            )}
+            <span>{figuresOf(batch, width, strings).join(' · ')}</span>
+          </li>
+        ))}
+      </ol>
+    </>
   );
 });
 

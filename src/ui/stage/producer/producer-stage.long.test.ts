@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { showLevel } from '../../../app/store/levels.ts';
 import type { Command } from '../../../engine/world/command.ts';
 import type { SenderView } from '../../../projection/producer/sender-view.ts';
+import { CITY_KEYS } from '../../../scenario/format/building-blocks.ts';
 import { ProducerPage } from './producer-page.test-support.ts';
 
 const client = 'producer-1';
@@ -56,7 +57,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
     expect(page.texts('.produce-request')).toEqual([expect.stringMatching(/^Retry 1parcels-0sequence 1–2/)]);
     await page.until(hasVerdict);
     expect(page.texts('[data-partition=parcels-0]')).toEqual([
-      'parcels-0next sequence 3Duplicate 1–2: not stored again',
+      'parcels-0next sequence 3Duplicate seq 1–2: not stored again',
     ]);
     expect(page.narrator).toContain('Broker 1 recognized the retry, and did not store it again.');
   });
@@ -261,4 +262,14 @@ test('a leader that has forgotten the producer is not said to expect sequence 0'
   await page.do({ type: 'createTopic', topic: 'parcels', assignment: { 0: [1, 2, 3], 1: [1, 3, 2], 2: [2, 3, 1] } });
   await page.wait(20_000);
   expect(page.texts('[data-partition]')).toEqual(['parcels-0', 'parcels-1', 'parcels-2']);
+});
+
+test('each sample key has the shape of its place in the list, as in Partitions', async () => {
+  const page = await ProducerPage.open();
+  await page.click('Use small, slow batches');
+  await page.do({ type: 'alterProducer', client, workload: { recordsPerSecond: 0 } });
+  await page.wait(10_000);
+  await page.do({ type: 'produce', client, topic: 'orders', partition: null, key: 'paris', value: 'hello' });
+  await page.wait(500);
+  expect(page.texts(`.batched-record.mine [fill="var(--key-${CITY_KEYS.keys.indexOf('paris')})"]`)).toHaveLength(1);
 });
