@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bottomOf, overlaps, rightOf, type Point, type Rect } from './geometry.ts';
 import { isrCorners, isrTab } from './isr-outline.ts';
-import { layoutSimple, pointAlong, simpleFormOf, type SimpleLayout } from './simple-layout.ts';
+import { layoutSimple, linkOutline, pointAlong, simpleFormOf, type SimpleLayout } from './simple-layout.ts';
 import { followerRows, replicaLink, type Requester } from './simple-links.ts';
 import { levelOf, slidingWindow } from './tank-window.ts';
 
@@ -121,4 +121,14 @@ test('a point moves along a link at constant speed', () => {
     { x: 30, y: 5 },
     { x: 30, y: 10 },
   ]);
+});
+
+test('a link with a step of two pixels has corners that fit into the step', () => {
+  const points = [
+    { x: 0, y: 0 },
+    { x: 20, y: 0 },
+    { x: 20, y: 2 },
+    { x: 40, y: 2 },
+  ];
+  expect(linkOutline(points).match(/A[\d.]+/g)).toEqual(['A1', 'A1']);
 });

@@ -341,10 +341,14 @@ export function pointAlong(path: LinkPath, fraction: number): Point {
 export function linkOutline(points: LinkPath): string {
   const path = d3Path();
   points.forEach(({ x, y }, i) => {
-    const next = points[i + 1];
-    if (i === 0) path.moveTo(x, y);
+    const [previous, next] = [points[i - 1], points[i + 1]];
+    if (previous === undefined) path.moveTo(x, y);
     else if (next === undefined) path.lineTo(x, y);
-    else path.arcTo(x, y, next.x, next.y, 7);
+    else {
+      // Two corners share the line between them. If it is short, full arcs would overshoot it and leave a kink.
+      const halves = [previous, next].map((other) => Math.hypot(other.x - x, other.y - y) / 2);
+      path.arcTo(x, y, next.x, next.y, Math.min(7, ...halves));
+    }
   });
   return path.toString();
 }
