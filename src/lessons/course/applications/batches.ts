@@ -136,8 +136,7 @@ export const batches: Lesson = {
       en: `One request carried {${IN_LAST}} records. They shared one batch header, one log append and one response.`,
       ko: `요청 하나에 레코드 {${IN_LAST}}개가 실렸습니다. 배치 헤더도, 로그 쓰기도, 응답도 한 번이면 됩니다.`,
       holds: `${IN_LAST} >= 5`,
-      at: 'orders-0@b1',
-      look: { stage: 'replicas' },
+      at: 'batches:producer-1',
       replay: { until: 'latestAt("RecordsAcknowledged client=producer-1")', shows: `${IN_LAST} >= 5` },
     },
     {
@@ -145,7 +144,6 @@ export const batches: Lesson = {
       ko: '대신 지연이 늘어납니다. 배치는 프로듀서 안에서 평균 {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)}초를 기다렸습니다. linger.ms만큼 기다리되, 재시작한 프로듀서의 첫 배치는 리더와 연결되는 시간도 더 기다립니다.',
       holds: 'metric("producer-1", "record-queue-time-avg") > 1000',
       at: 'batches:producer-1',
-      look: { stage: 'producer' },
     },
     {
       en: `{${LINGER_MS}} milliseconds is long enough for you to watch. A busy producer needs only a few. It even batches at 0, because records pile up while earlier requests are being sent.`,

@@ -161,8 +161,8 @@ export const idempotentProducer: Lesson = {
       look: { stage: 'partitions' },
       replay: {
         from: 'firstAt("ProduceRetried")',
-        until: 'firstAt("RecordsAcknowledged", firstAt("ProduceRetried"))',
-        shows: 'duplicates(values("orders-0")) == 1',
+        until: 'firstAt("RecordsConsumed", firstAt("RecordsAppended topic=orders", firstAt("ProduceRetried")))',
+        shows: 'duplicates(received("consumer-1")) == 1',
       },
     },
     {

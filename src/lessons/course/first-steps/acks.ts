@@ -167,10 +167,10 @@ export const acks: Lesson = {
       },
     },
     {
-      en: 'producer-0 lost {missing("producer-0")}. With acks=0 it gets no responses, so it treats every record as sent.',
-      ko: 'producer-0은 {missing("producer-0")}개를 잃었습니다. acks=0에서는 응답을 받지 않으므로 모든 레코드를 전송된 것으로 봅니다.',
+      en: 'producer-0 lost {missing("producer-0")}. With acks=0 it gets no responses, so it treats every record as sent, even one that never reached broker 1.',
+      ko: 'producer-0은 {missing("producer-0")}개를 잃었습니다. acks=0에서는 응답을 받지 않으므로, 브로커 1에 도착하지 못한 레코드까지 모두 전송된 것으로 봅니다.',
       holds: 'missing("producer-0") > 0',
-      at: 'logs-0@b2',
+      at: 'logs-0',
     },
     {
       en: 'producer-all lost nothing. It had no acknowledgment for the records that broker 2 lacked, so it sent them again, to the new leader.',

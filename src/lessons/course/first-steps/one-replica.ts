@@ -124,7 +124,8 @@ export const oneReplica: Lesson = {
   },
   solution: [
     { command: { type: 'killProcess', machine: 'b1' } },
-    { when: 'leader("orders-0") == -1', command: { type: 'start', machine: 'b1' } },
+    // The pause leaves the first replay a moment in which the partition has no leader and the broker is still down.
+    { when: 'leader("orders-0") == -1', afterMs: 1000, command: { type: 'start', machine: 'b1' } },
   ],
   explanation: [
     {

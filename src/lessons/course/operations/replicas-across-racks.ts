@@ -112,7 +112,7 @@ export const acrossRacks: Lesson = {
       en: 'At first, the replica in zone b was still in the ISR. New orders could not be committed without it, so the producer waited.',
       ko: '처음에는 영역 b의 복제본이 아직 ISR에 있었습니다. 이 복제본 없이는 새 주문을 커밋할 수 없어 프로듀서가 기다렸습니다.',
       holds: 'count("PoweredOff") > 0',
-      at: 'producer-1',
+      at: 'orders-0',
       replay: {
         from: 'latestAt("PoweredOff")',
         until: 'latestAt("PoweredOff") + 3.5',
@@ -127,8 +127,8 @@ export const acrossRacks: Lesson = {
       replay: { until: 'now()', shows: 'size(isr("orders-0")) == 2 && acceptsWrites("orders-0")' },
     },
     {
-      en: 'The control plane is spread over the zones too. Two of its three servers are left, so it could record the new ISR.',
-      ko: '컨트롤 플레인도 영역에 나뉘어 있습니다. 서버 세 대 중 두 대가 남아 새 ISR을 기록할 수 있었습니다.',
+      en: 'The control plane is spread over the zones too. Zone b had one of its three servers, and the other two could record the new ISR.',
+      ko: '컨트롤 플레인도 영역에 나뉘어 있습니다. 서버 세 대 중 한 대가 영역 b에 있었고, 남은 두 대가 새 ISR을 기록할 수 있었습니다.',
       holds: 'inQuorum() == 2',
       at: 'quorum',
       look: CONTROLLERS,
