@@ -87,7 +87,14 @@ export function ProducerCard({ partition, topicNotes }: ProducerCardProps) {
         <p className="note idempotence-off">{stage.simple.idempotenceOff}</p>
       )}
       <MessageStatus />
-      {error === null ? null : <p className="note bad">{stage.simple.rejected(error)}</p>}
+      {error === null ? null : (
+        <p className="note bad">
+          {stage.simple
+            .rejected(error)
+            .split(/(?<=_)/)
+            .flatMap((part, i) => [part, <wbr key={i} />])}
+        </p>
+      )}
       {producer.failedCount === 0 ? null : (
         <p className="note bad">{stage.simple.gaveUp(producer.failedCount, isMineFailed)}</p>
       )}
