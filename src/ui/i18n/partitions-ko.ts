@@ -161,7 +161,7 @@ export const partitionsKo: typeof partitionsEn = {
     resuming: '다시 읽을 위치 확인 중…',
     stillAssigned: '아직 할당됨',
     static: '정적 멤버',
-    again: '중복',
+    again: '다시',
     slow: '느리게',
     slowHint: '레코드당 4초의 처리 시간을 켜거나 끄고 컨슈머를 재시작합니다',
     lastRead: '최근 읽음',
