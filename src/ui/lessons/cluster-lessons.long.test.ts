@@ -38,7 +38,10 @@ describe.each(REPEATED_MODES)('in %s mode', (mode) => {
       'Enter',
     );
     expect(await levelAtVerdict(page)).toBe('cluster');
-    expect(textsOf(cell('orders-0', 3)).join()).toMatch(/Leader|In sync/);
+    // The verdict replays the time before the move.
+    await page.untilTexts(cell('orders-0', 3), []);
+    while (textsOf('.lesson-remember').length === 0) await page.click('Next');
+    await page.untilText(cell('orders-0', 3), /Leader|In sync/);
   });
 
   test('rolling-upgrade is solved by stopping and restarting each broker from its menu', async () => {

@@ -10,8 +10,8 @@ const TO_EXIT = 'seconds("ProcessStopping host=b1", "ProcessExited host=b1")';
 const STILL_RAN = `round(${TO_EXIT} - ${TO_ELECTION}, 1)`;
 const HANDED_OVER = `${TO_ELECTION} <= ${TO_EXIT}`;
 const HANDOVER: Replay = {
-  until: `firstAt("${ELECTED}") + 0.1`,
-  shows: 'leader("orders-0") != 1 && process("b1") == "stopping"',
+  until: 'firstAt("BecameLeader topic=orders") + 0.1',
+  shows: 'leader("orders-0") != 1 && isAvailable("orders-0") && process("b1") == "stopping"',
 };
 const isBack = (brokerId: number): string => `count("ProcessStarted host=b${brokerId}") > 0`;
 const ALL_IN_SYNC = 'size(isr("orders-0")) == 3';
