@@ -115,8 +115,8 @@ export const loadCompression: Lesson = {
         ko: '가장 작은 배치가 목표는 아닙니다. 프로듀서에게 주어진 시간 안에 네트워크가 감당할 만큼만 줄이면 됩니다.',
       },
       {
-        en: 'Click compression.type, choose gzip and apply it. Once the CPU gauge has turned red, do the same with lz4.',
-        ko: 'compression.type을 누르고 gzip을 골라 적용하세요. CPU 게이지가 빨갛게 되면 같은 방법으로 lz4를 적용하세요.',
+        en: 'Click compression.type, choose gzip and apply it. Once the producer’s CPU is the bottleneck, do the same with lz4.',
+        ko: 'compression.type을 누르고 gzip을 골라 적용하세요. 프로듀서의 CPU가 병목이 되면 같은 방법으로 lz4를 적용하세요.',
       },
     ],
   },
