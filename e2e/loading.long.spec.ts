@@ -134,6 +134,9 @@ test('a dialog, and a Worker below it, load after Retry without a reload', async
     await expect(button(notice(page), 'Reload the page')).toBeVisible();
     await play(page);
     expect(await findings(page, '#retry-notice')).toEqual([]);
+    await button(notice(page), 'Later').click();
+    await expect(notice(page).getByRole('button')).toHaveText([/Retry/]);
+    await button(notice(page), 'Retry').click();
   });
   await retryDialog();
   await expect(brokerThatIs(page, 2, 'dead')).toBeAttached();

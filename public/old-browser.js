@@ -1,4 +1,4 @@
-// For browsers that cannot even read the page's own script. A file of its own, as the page's policy allows no script within the page.
+// For browsers that cannot even read the page's own script. It is a file of its own, because the inline script has newer syntax too.
 if (
   !('noModule' in document.createElement('script')) ||
   !window.Worker ||

@@ -96,8 +96,8 @@ async function openServedCluster(page: Promise<HTMLElement>, preferences: Prefer
   keepLevelInHistory(playground.store, window);
   mountPage(await page, playground);
   revealPage(playground.store);
-  // The dialogs and panels must still open after the server has stopped.
-  await preloadChunks(idle);
+  // The dialogs and panels must still open after the server has stopped. A chunk that fails is fetched when it is first shown.
+  await Promise.allSettled([preloadChunks(idle)]);
 }
 
 /** Opens the playground, either standalone or embedded. */

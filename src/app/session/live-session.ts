@@ -120,7 +120,7 @@ export function liveSession(browser: BrowserEnvironment): Session {
         return listener?.story(message.story);
       case 'status':
         // The other scenarios would compete with the machines for the network.
-        if (message.status.host === 'workers' && lastStatus?.host !== 'workers') catalog.fill();
+        if (message.status.host === 'workers' && lastStatus?.host !== 'workers') void catalog.fill();
         return listener?.status(toSessionStatus(message.status));
       case 'branches':
         return time.branches(message.status);
@@ -129,6 +129,7 @@ export function liveSession(browser: BrowserEnvironment): Session {
       case 'ranPast':
         return time.timeTravel.ranPast(message.atUs);
       case 'failed':
+        void catalog.fill();
         return listener?.failed(withCause(message.failure, isOpen ? null : linked));
     }
   };

@@ -9,8 +9,8 @@ import { download } from '../../downloads/download.ts';
 /** The built-in scenarios. The default one is available immediately and the rest are loaded lazily. */
 export interface ScenarioCatalog {
   readonly titles: () => readonly ScenarioTitle[];
-  /** Loads the missing scenarios and notifies the caller. When offline, the list stays as it is. */
-  readonly fill: () => void;
+  /** Loads the missing scenarios and notifies the caller. */
+  readonly fill: () => Promise<void>;
   /**
    * Passes the named scenario to the callback, synchronously if it is loaded. `own` provides a scenario that is not
    * built in. A newer request cancels a pending one.
@@ -34,7 +34,7 @@ export function createScenarioCatalog(load: () => Promise<readonly Scenario[]>, 
   };
   return {
     titles: () => titles,
-    fill: () => void fetch().catch(() => undefined),
+    fill: () => download(fetch),
     take: async (name, own, taken) => {
       requestCount += 1;
       const requestNumber = requestCount;

@@ -15,7 +15,7 @@ export function focusControl(names: readonly string[]): void {
   let timer = setTimeout(() => over.abort(), TIMEOUT_MS);
   let reached: HTMLElement | null = null;
   const tryToFocus = (): void => {
-    if (document.querySelector('dialog[open]') !== null) return;
+    if (document.querySelector('dialog[open]:not(#retry-notice)') !== null) return;
     const control = controlNamed(names);
     if (control === null) return;
     if (reached === null) {

@@ -8,9 +8,14 @@ export function offerRetry(error: unknown): Promise<void> {
   const notice = required(document.querySelector<HTMLDialogElement>('#retry-notice'), 'the notice in index.html');
   const part = (name: string): HTMLElement => required(notice.querySelector<HTMLElement>(name), name);
   part('.retry-text').title = String(error);
-  // A modal dialog makes everything else inert, so only another one can be used on top of it.
-  if (document.querySelector('dialog:modal:not(#retry-notice)') === null) notice.open = true;
-  else showAboveDialog(notice);
+  show(notice, 'full');
+  part('.retry-later').onclick = () => show(notice, 'folded');
+  notice.onkeydown = (event) => {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    show(notice, 'folded');
+  };
   part('.retry-reload').onclick = () => location.reload();
   return new Promise((resolve) => {
     const retry = (): void => {
@@ -23,15 +28,11 @@ export function offerRetry(error: unknown): Promise<void> {
   });
 }
 
-/** Escape returns to the dialog below and leaves the notice in view, because the download still waits. */
-function showAboveDialog(notice: HTMLDialogElement): void {
+/** A folded notice is only its Retry button, at the edge of the window. That stays, because the download still waits. */
+function show(notice: HTMLDialogElement, size: 'full' | 'folded'): void {
   notice.close();
-  notice.showModal();
-  notice.onkeydown = (event) => {
-    if (event.key !== 'Escape') return;
-    event.preventDefault();
-    event.stopPropagation();
-    notice.close();
-    notice.open = true;
-  };
+  notice.dataset['size'] = size;
+  // A modal dialog makes everything else inert, so only another one can be used on top of it.
+  if (size === 'full' && document.querySelector('dialog:modal') !== null) notice.showModal();
+  else notice.open = true;
 }
