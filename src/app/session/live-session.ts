@@ -108,6 +108,8 @@ export function liveSession(browser: BrowserEnvironment): Session {
   const onMessage = (message: Parameters<RunChannelOptions['onMessage']>[0]): void => {
     frames.wake();
     wait.follow(message);
+    // Any earlier, the other scenarios would compete with the machines for the network.
+    if (endsStartup(message, lastStatus)) void catalog.fill();
     switch (message.type) {
       case 'opened':
         isOpen = true;
@@ -119,8 +121,6 @@ export function liveSession(browser: BrowserEnvironment): Session {
       case 'story':
         return listener?.story(message.story);
       case 'status':
-        // The other scenarios would compete with the machines for the network.
-        if (message.status.host === 'workers' && lastStatus?.host !== 'workers') void catalog.fill();
         return listener?.status(toSessionStatus(message.status));
       case 'branches':
         return time.branches(message.status);
@@ -129,7 +129,6 @@ export function liveSession(browser: BrowserEnvironment): Session {
       case 'ranPast':
         return time.timeTravel.ranPast(message.atUs);
       case 'failed':
-        void catalog.fill();
         return listener?.failed(withCause(message.failure, isOpen ? null : linked));
     }
   };
@@ -252,6 +251,12 @@ function runOpeners(
     start({ kind: 'resume', runId: id, startsPaused: true, otherwise: toRunRequest(run) }, null);
   };
   return { begin, openRun, reopenRun };
+}
+
+/** Returns whether a message says that the machines have just started, or that the run has failed. */
+function endsStartup(message: FromRunWorker, before: RunStatus | null): boolean {
+  if (message.type === 'failed') return true;
+  return message.type === 'status' && message.status.host === 'workers' && before?.host !== 'workers';
 }
 
 type EmbedOptions = Required<Pick<BrowserEnvironment, 'playsThroughCaptions' | 'sharesWorker'>>;
