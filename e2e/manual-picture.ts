@@ -6,12 +6,12 @@ import sharp from 'sharp';
 const NOISE = 64;
 
 /** Checks that the subject of a picture in the manual is visible. `npm run pictures` also saves it in `docs/images/`. */
-export async function manualPicture(subject: Locator, name: string): Promise<void> {
+export async function manualPicture(subject: Locator, name: string, width = 1000): Promise<void> {
   await expect(subject).toBeVisible();
   if (process.env['HIGHWATER_RETAKE'] === undefined) return;
   const file = new URL(`../docs/images/${name}.webp`, import.meta.url);
   const picture = await sharp(await subject.screenshot({ animations: 'disabled' }))
-    .resize({ width: 1000, withoutEnlargement: true })
+    .resize({ width, withoutEnlargement: true })
     .webp({ quality: 50, effort: 6 })
     .toBuffer();
   if (!existsSync(file) || (await changedShare(readFileSync(file), picture)) > 0) writeFileSync(file, picture);
