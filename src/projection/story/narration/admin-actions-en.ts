@@ -9,7 +9,7 @@ const ROLLS = 'The active segment is closed when the next batch would take it pa
 /** English strings for the stories of the admin client's requests. */
 export const adminActionsEn = {
   awaited: {
-    controller: 'The admin client waits for the controller to record the change.',
+    controller: 'The admin client waits for the controller’s response.',
     configs: 'The admin client waits for a broker to write the change to ZooKeeper.',
     coordinator: 'The admin client waits for the group’s coordinator.',
     leader: 'The admin client waits for the partition’s leader.',
@@ -27,10 +27,11 @@ export const adminActionsEn = {
     }),
   },
   createPartitions: {
-    cause: (topic: string) => `More partitions were requested for ${topic}.`,
+    more: (topic: string) => `More partitions were requested for ${topic}.`,
+    fewer: (topic: string) => `Fewer partitions were requested for ${topic}.`,
     outcome: (topic: string, count: number) => `Topic ${topic} now has ${count} partitions.`,
     awaitsMetadata: (hosts: Names) =>
-      `${hosts.length > MAX_NAMED_ITEMS ? `${hosts.length} clients` : listWithAnd(hosts)} will use them all after the next metadata refresh (metadata.max.age.ms).`,
+      `${hosts.length > MAX_NAMED_ITEMS ? `${hosts.length} clients` : listWithAnd(hosts)} will learn of the change with the next metadata refresh (metadata.max.age.ms).`,
     rebalancing: (group: string) => `Group ${group} divides the partitions among its members again.`,
     settled: 'Existing records stay where they are, but a key may go to another partition from now on.',
   },

@@ -6,7 +6,7 @@ const ROLLS = '다음 배치를 쓰면 이 크기를 넘게 될 때 액티브 �
 
 export const adminActionsKo: typeof adminActionsEn = {
   awaited: {
-    controller: '어드민 클라이언트는 컨트롤러가 변경을 기록하기를 기다립니다.',
+    controller: '어드민 클라이언트가 컨트롤러의 응답을 기다립니다.',
     configs: '어드민 클라이언트는 브로커가 변경을 주키퍼에 쓰기를 기다립니다.',
     coordinator: '어드민 클라이언트는 그룹 코디네이터를 기다립니다.',
     leader: '어드민 클라이언트는 파티션의 리더를 기다립니다.',
@@ -24,10 +24,11 @@ export const adminActionsKo: typeof adminActionsEn = {
     }),
   },
   createPartitions: {
-    cause: (topic) => `${topic}의 파티션 추가를 요청했습니다.`,
+    more: (topic) => `${topic}의 파티션 추가를 요청했습니다.`,
+    fewer: (topic) => `${topic}의 파티션을 줄여 달라고 요청했습니다.`,
     outcome: (topic, count) => `토픽 ${topic}의 파티션이 ${count}개가 되었습니다.`,
     awaitsMetadata: (hosts) =>
-      koreanText`${clients(hosts)}(은)는 다음 메타데이터 갱신(metadata.max.age.ms) 뒤에 모든 파티션을 사용합니다.`,
+      koreanText`${clients(hosts)}(은)는 다음 메타데이터 갱신(metadata.max.age.ms) 때 새 파티션을 알게 됩니다.`,
     rebalancing: (group) => koreanText`그룹 ${group}(이)가 파티션을 멤버들에게 다시 나눕니다.`,
     settled: '기존 레코드는 제자리에 남지만, 이제부터 같은 키가 다른 파티션으로 갈 수 있습니다.',
   },

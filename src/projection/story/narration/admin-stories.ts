@@ -64,7 +64,8 @@ export const createTopicStory = adminStory<CommandOf<'createTopic'>>('controller
 
 /** The clients' metadata and the rebalance that follow one click share the outcome's headline. */
 export const createPartitionsStory = adminStory<CommandOf<'createPartitions'>>('controller', {
-  cause: ({ command, strings }) => strings.admin.createPartitions.cause(command.topic),
+  cause: ({ view, command: { topic, totalCount }, strings }) =>
+    strings.admin.createPartitions[totalCount < partitionsOf(view, topic).length ? 'fewer' : 'more'](topic),
   progress: ({ view, command: { topic }, strings, events }) => {
     const texts = strings.admin.createPartitions;
     const keys = partitionsOf(view, topic).map(({ key }) => key);

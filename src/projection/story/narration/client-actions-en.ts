@@ -85,6 +85,7 @@ export const clientActionsEn = {
                 : `${host} now creates ${pluralize(perSecond, 'record')} per second.`,
             detail: 'The change applies at once, to the records that it creates from now on.',
           },
+    rekeyed: (host: string) => `${host} has changed the keys of its records.`,
     reconfigured: (host: string, configs: Readonly<Record<string, string | null>>) => {
       const [[name, value] = ['', null]] = Object.entries(configs);
       return value === null ? `${host} was given new settings.` : `${host} was set to ${name}=${value}.`;

@@ -85,6 +85,7 @@ export const clientActionsKo: typeof clientActionsEn = {
                 : koreanText`${host}(이)가 이제 초당 레코드 ${perSecond}개를 만듭니다.`,
             detail: '지금부터 만드는 레코드에 바로 적용됩니다.',
           },
+    rekeyed: (host) => koreanText`${host}(이)가 레코드의 키를 바꿨습니다.`,
     reconfigured: (host, configs) => {
       const [[name, value] = ['', null]] = Object.entries(configs);
       return value === null

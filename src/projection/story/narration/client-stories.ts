@@ -1,6 +1,14 @@
 import { isDown } from '../../leading-replica.ts';
 import type { DisplayEvent } from '../../view.ts';
-import { ended, eventSince, isConfirmed, waiting, type ActionStory, type CommandOf } from './action-story.ts';
+import {
+  ended,
+  eventSince,
+  isConfirmed,
+  waiting,
+  type Action,
+  type ActionStory,
+  type CommandOf,
+} from './action-story.ts';
 import { clientProgress } from './client-progress.ts';
 
 /** The record's own reports in `record-reports.ts` take over from this story, unless an outage hides them. */
@@ -16,15 +24,28 @@ export const produceStory: ActionStory<CommandOf<'produce'>> = {
   },
 };
 
+function workloadText({
+  command: { client, workload = {} },
+  strings: { producer },
+}: Action<CommandOf<'alterProducer'>>): { readonly headline: string; readonly detail: string } {
+  const text = producer.rate(client, workload.recordsPerSecond);
+  const changesKeys = workload.keys !== undefined || workload.keyCount !== undefined;
+  return changesKeys && workload.recordsPerSecond === undefined
+    ? { ...text, headline: producer.rekeyed(client) }
+    : text;
+}
+
 export const alterProducerStory: ActionStory<CommandOf<'alterProducer'>> = {
-  cause: ({ command: { client, configs = {}, workload }, strings: { producer } }) =>
-    Object.keys(configs).length === 0
-      ? producer.rate(client, workload?.recordsPerSecond).headline
-      : producer.reconfigured(client, configs),
+  cause: (action) => {
+    const { client, configs = {} } = action.command;
+    return Object.keys(configs).length === 0
+      ? workloadText(action).headline
+      : action.strings.producer.reconfigured(client, configs);
+  },
   progress: (action) => {
-    const { client, configs = {}, workload } = action.command;
+    const { client, configs = {} } = action.command;
     const texts = action.strings.producer;
-    if (Object.keys(configs).length === 0) return ended(texts.rate(client, workload?.recordsPerSecond));
+    if (Object.keys(configs).length === 0) return ended(workloadText(action));
     const producer = action.view.producers.find(({ host }) => host === client);
     if (producer === undefined || isDown(producer)) return clientProgress(action, client);
     if (eventSince(action, 'ProducerReplaced', client) === undefined) return waiting(texts.replacing);

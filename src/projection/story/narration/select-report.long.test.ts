@@ -104,7 +104,22 @@ test('reports the retry after a lost acknowledgment, with and without idempotenc
 test('names the clients that have not noticed a new partition', () => {
   expect(
     reach(start(), /now has 2 partitions/, { type: 'createPartitions', topic: 'orders', totalCount: 2 }),
-  ).toContain('producer-1 and consumer-1 will');
+  ).toContain('producer-1 and consumer-1 will learn of');
+});
+
+test('does not report a request for fewer partitions as one for more', () => {
+  const run = start();
+  reach(run, /now has 2 partitions/, { type: 'createPartitions', topic: 'orders', totalCount: 2 });
+  run.issue({ type: 'createPartitions', topic: 'orders', totalCount: 1 });
+  run.playToEvent('CommandRefused');
+  const { headline } = reportOn(run.view(), { stage: 'partitions', story: storyOf(run) }, 'en');
+  expect(headline).toBe('Fewer partitions were requested for orders.');
+});
+
+test('reports a change of the producer’s keys', () => {
+  const workload = { keys: ['hana'], keyCount: 1 };
+  const report = reach(start(), /changed the keys/, { type: 'alterProducer', client: 'producer-1', workload });
+  expect(report).toContain('applies at once');
 });
 
 test('reports a poison record', () => {
