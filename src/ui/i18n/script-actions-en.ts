@@ -79,8 +79,8 @@ const sentences: Sentences = {
   commitTransaction: ({ client }) => `${client} asks to commit its transaction`,
   abortTransaction: ({ client }) => `${client} aborts its transaction`,
   sendOffsetsToTransaction: ({ client, group }) => `${client} adds the offsets of group ${group} to its transaction`,
-  produce: ({ value, topic }) =>
-    value === null ? `A tombstone is sent to ${topic}` : `“${value}” is sent to ${topic}`,
+  produce: ({ value, topic, partition }) =>
+    `${value === null ? 'A tombstone' : `“${value}”`} is sent to ${topic}${partition === null ? '' : `-${partition}`}`,
   pauseConsumer: ({ client }) => `${client} pauses reading`,
   resumeConsumer: ({ client }) => `${client} resumes reading`,
   seek: ({ client, topic, partition, to }) =>

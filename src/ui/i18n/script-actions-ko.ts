@@ -78,8 +78,8 @@ export const scriptActionsKo: typeof scriptActionsEn = {
     abortTransaction: ({ client }) => koreanText`${client}(이)가 트랜잭션을 중단합니다`,
     sendOffsetsToTransaction: ({ client, group }) =>
       koreanText`${client}(이)가 그룹 ${group}의 오프셋을 트랜잭션에 추가합니다`,
-    produce: ({ value, topic }) =>
-      value === null ? `${topic}에 툼스톤이 전송됩니다` : `${topic}에 ‘${value}’ 메시지가 전송됩니다`,
+    produce: ({ value, topic, partition }) =>
+      `${topic}${partition === null ? '' : `-${partition}`}에 ${value === null ? '툼스톤이' : `‘${value}’ 메시지가`} 전송됩니다`,
     pauseConsumer: ({ client }) => koreanText`${client}(이)가 읽기를 일시 정지합니다`,
     resumeConsumer: ({ client }) => koreanText`${client}(이)가 읽기를 재개합니다`,
     seek: ({ client, topic, partition, to }) =>

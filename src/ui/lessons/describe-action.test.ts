@@ -38,6 +38,10 @@ test.each(Object.entries(COMMANDS))('%s is narrated as a sentence without field 
 test.each<[Command, string]>([
   [
     { type: 'produce', client: 'p', topic: 'orders', partition: 0, key: null, value: 'hello' },
+    '“hello” is sent to orders-0',
+  ],
+  [
+    { type: 'produce', client: 'p', topic: 'orders', partition: null, key: null, value: 'hello' },
     '“hello” is sent to orders',
   ],
   [{ type: 'killProcess', machine: 'b1' }, 'Broker 1 is killed'],

@@ -75,7 +75,7 @@ test('an action in the past is inserted before the later steps, and Preview play
   await page.click('Restart run');
   await page.fill('Message', '{"id": 1}');
   await page.click('Send');
-  await untilSteps(page, [/starts$/, /is killed$/, /“\{"id": 1\}” is sent to orders$/, /^01:05Broker 1 is started$/]);
+  await untilSteps(page, [/starts$/, /is killed$/, /“\{"id": 1\}” is sent to orders-0$/, /^01:05Broker 1 is started$/]);
 
   await page.click('Preview', 'Continue');
   await page.untilText('.lesson-body', '“{"id": 1}” is sent');
