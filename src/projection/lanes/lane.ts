@@ -170,20 +170,23 @@ function aroundLatestDelivery({ records }: SharePartitionView): readonly Offset[
 
 const MAX_ANCHORED_LOCKS = 6;
 
-function shareAnchorsOf(
-  { startOffset, records, failures }: SharePartitionView,
-  { logEndOffset }: Lane,
-): readonly (Offset | null)[] {
+/** Returns the oldest offsets that the members of a share group have locked. */
+export function lockedOffsetsOf({ records }: SharePartitionView): readonly Offset[] {
+  return records
+    .filter(({ state }) => state === 'acquired')
+    .slice(0, MAX_ANCHORED_LOCKS)
+    .map(({ from }) => from);
+}
+
+function shareAnchorsOf(share: SharePartitionView, { logEndOffset }: Lane): readonly (Offset | null)[] {
+  const { startOffset, failures } = share;
   return [
     startOffset,
     ...failures
       .slice(-1)
       .map(({ event }) => event.firstOffset)
       .filter((offset) => offset > logEndOffset - NEWEST_RECORDS),
-    ...records
-      .filter(({ state }) => state === 'acquired')
-      .slice(0, MAX_ANCHORED_LOCKS)
-      .map(({ from }) => from),
+    ...lockedOffsetsOf(share),
   ];
 }
 

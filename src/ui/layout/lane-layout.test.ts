@@ -132,3 +132,16 @@ test('repeated records fold separately from those after them', () => {
   const lane = laneOf(30, { faults: [{ from: 0, end: 11, times: 2 }] });
   expect(written(layoutLane(lane, logOf(30), 460, null))).toBe('0 1 2 fold(3,11) fold(11,28) 28 29');
 });
+
+test('a phone shows the records that a share group has locked instead of the newest', () => {
+  const lock = { memberId: 'a', host: 'consumer-3', untilUs: null };
+  const locked = { state: 'acquired', deliveryCount: 1, client: '', cause: null, lock } as const;
+  const share = {
+    key: 'orders-0',
+    startOffset: 3,
+    records: [3, 4].map((from) => ({ ...locked, from, end: from + 1 })),
+    failures: [],
+  };
+  const lane = laneOf(7, { share: { ...share, acknowledgedCount: 3, archivedCount: 0, isComplete: true } });
+  expect(written(layoutLane(lane, logOf(7), 236, null))).toBe('fold(0,3) 3 4 fold(5,7)');
+});

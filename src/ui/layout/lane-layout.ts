@@ -1,5 +1,5 @@
 import type { LaneLog, LaneRecord } from '../../projection/focus/lanes-view.ts';
-import { anchorsOf, recentFaultsOf, type Lane } from '../../projection/lanes/lane.ts';
+import { anchorsOf, lockedOffsetsOf, recentFaultsOf, type Lane } from '../../projection/lanes/lane.ts';
 import { NEWEST_OFFSETS, type OffsetRange } from '../../projection/view.ts';
 
 /** A run of offsets: one record, or offsets that are folded away, compacted, deleted, or committed and then lost. */
@@ -15,8 +15,10 @@ export type Slot = Piece & { readonly x: number; readonly width: number };
 const WIDTHS = { record: 70, fold: 50, compacted: 44, deleted: 60, missing: 60 } as const;
 /** The state of a record in a share group is written under it. */
 const SHARE_WIDTHS = { ...WIDTHS, record: 82 } as const;
+/** A phone has room for two locked records between these folds. */
+const NARROW_SHARE_WIDTHS = { ...SHARE_WIDTHS, fold: 34 } as const;
 const FIRST_X = 3;
-const MIN_WIDTH_FOR_MARKED_FOLDS = 400;
+const NARROW_BELOW_WIDTH = 400;
 
 /**
  * Divides a lane's offsets into slots from left to right. It shows the newest record and the records at the marks, and
@@ -29,15 +31,16 @@ export function layoutLane(
   browsed: number | null,
   alsoShown: readonly number[] = [],
 ): readonly Slot[] {
-  const widths = lane.progress.some(({ share }) => share !== undefined) ? SHARE_WIDTHS : WIDTHS;
+  const isNarrow = width < NARROW_BELOW_WIDTH;
+  const shares = lane.progress.flatMap(({ share }) => share ?? []);
+  const widths = shares.length === 0 ? WIDTHS : isNarrow ? NARROW_SHARE_WIDTHS : SHARE_WIDTHS;
   const widthOf = (row: readonly Piece[]): number => row.reduce((sum, { kind }) => sum + widths[kind], 0);
   // Where there is room, repeated or skipped records fold separately from the others, so that their fold can be marked.
-  const edges =
-    width < MIN_WIDTH_FOR_MARKED_FOLDS
-      ? []
-      : recentFaultsOf(lane)
-          .slice(0, 1)
-          .flatMap(({ from, end }) => [from, end]);
+  const edges = isNarrow
+    ? []
+    : recentFaultsOf(lane)
+        .slice(0, 1)
+        .flatMap(({ from, end }) => [from, end]);
   const pieces = piecesOf(lane, log).flatMap((piece) => {
     const starts = [
       piece.from,
@@ -48,7 +51,10 @@ export function layoutLane(
   const indexOf = (offset: number): number => pieces.findIndex(({ from, end }) => from <= offset && offset < end);
   const centre = browsed === null || indexOf(browsed) < 0 ? null : indexOf(browsed);
   const mine = pieces.findLastIndex((piece) => piece.kind === 'record' && piece.record.isMine);
-  const wanted = centre === null ? [pieces.length - 1, ...[...alsoShown, ...anchorsOf(lane)].map(indexOf), mine] : [];
+  // A narrow lane may have no room for the newest record beside those that a share group has locked.
+  const locked = isNarrow ? shares.flatMap(lockedOffsetsOf).map(indexOf) : [];
+  const wanted =
+    centre === null ? [...locked, pieces.length - 1, ...[...alsoShown, ...anchorsOf(lane)].map(indexOf), mine] : [];
   const distance = (i: number): number => Math.abs(i - (centre ?? pieces.length));
   const shown = new Set<number>();
   const show = (i: number): boolean => {
