@@ -74,6 +74,16 @@ test.each(PROTOCOLS)("a killed member's partition passes through the coordinator
   });
 });
 
+test("a restarted member's partition is not being assigned while its old session lasts", () => {
+  const run = twoMembers(billingConsumer());
+  playUntil(run, isSettled);
+  run.issue({ type: 'killProcess', machine: 'consumer-2' });
+  playUntil(run, ({ members }) => members[1]?.status === 'missing');
+  run.issue({ type: 'start', machine: 'consumer-2' });
+  const { coordinator } = playUntil(run, ({ members }) => members[1]?.partitions.length === 0);
+  expect(coordinator).toMatchObject({ rebalance: null, unowned: [], isAssigning: false });
+});
+
 test("a group's lag is unknown while a partition with records has neither a position nor a committed offset", () => {
   const run = twoMembers(billingConsumer({ configs: { 'enable.auto.commit': 'false' } }));
   playUntil(run, isSettled);

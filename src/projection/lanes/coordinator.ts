@@ -18,7 +18,7 @@ export interface Coordinator {
     readonly waitsFor: 'members' | 'moreMembers' | 'assignment';
     readonly names: readonly string[];
   } | null;
-  /** The partitions that no member holds in its own view. */
+  /** The partitions that no member holds in its own view, except those of a session that has yet to expire. */
   readonly unowned: readonly PartitionKey[];
   /** Whether the coordinator has already chosen an owner for all of `unowned`. */
   readonly isAssigning: boolean;
@@ -54,10 +54,12 @@ export function coordinatorOf(view: View, reader: Reader, keys: readonly Partiti
   ];
   const rank = ({ host }: CoordinatedMember): number => reader.members.findIndex((one) => one.host === host);
   const held = new Set(reader.members.flatMap(({ partitions }) => partitions.map(({ key }) => key)));
-  const unowned = group === undefined || brokerId === null ? [] : keys.filter((key) => !held.has(key));
   // A classic group keeps the previous assignment until the rebalance has finished.
-  const assigned =
-    group?.protocol === 'consumer' || group?.state === 'Stable' ? listed.flatMap((one) => one.assignment) : [];
+  const owners = group?.protocol === 'consumer' || group?.state === 'Stable' ? listed : [];
+  const assigned = owners.flatMap((one) => one.assignment);
+  const reserved = owners.filter((one) => isSilent(view, one)).flatMap((one) => one.assignment);
+  const unowned =
+    group === undefined || brokerId === null ? [] : keys.filter((key) => !held.has(key) && !reserved.includes(key));
   return {
     brokerId,
     host: brokerById(view, brokerId)?.host ?? null,
