@@ -8,7 +8,10 @@ import { usePanelStrings, usePlayground } from '../context/playground-context.ts
 import { useIsPhone } from '../interactions/use-is-phone.ts';
 import '../theme/client-code.css';
 
-/** Shows the Java of one of the lesson's clients, as that client is configured at the displayed time. */
+/**
+ * Shows the Java of one of the lesson's clients, as that client is configured at the displayed time. Until the user
+ * chooses one, it is the client that the newest paragraph marks.
+ */
 export function ClientCode({ lesson }: { readonly lesson: Lesson }) {
   const { code, listing: strings } = usePanelStrings();
   const isPhone = useIsPhone();
@@ -20,7 +23,11 @@ export function ClientCode({ lesson }: { readonly lesson: Lesson }) {
   const hosts = (lesson.showsCode ?? []).filter((name) =>
     [...producers, ...consumers].some((one) => one.host === name),
   );
-  const host = hosts.find((one) => one === chosen) ?? hosts[0];
+  const marks = usePlayground(({ uiState }) => uiState.marks);
+  const marked = marks.flatMap(({ number, target }) =>
+    number === marks.at(-1)?.number && target.kind === 'machine' ? target.host : [],
+  );
+  const host = hosts.find((one) => one === chosen) ?? hosts.find((one) => marked.includes(one)) ?? hosts[0];
   const listing =
     host === undefined ? null : excerptOf({ producers, consumers, configs, network }, host, citedNames(lesson));
   if (host === undefined || listing === null) return null;

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { setUiState } from '../../app/store/playground-store.ts';
 import { required } from '../../engine/kernel/assert.ts';
+import { readCommitted } from '../../lessons/course/applications/read-committed.ts';
 import { whatABrokerRemembers } from '../../lessons/course/operations/what-a-broker-remembers.ts';
 import { resolveTarget } from '../../lessons/target.ts';
 import { LEVELS } from '../../scenario/links/view-state.ts';
@@ -40,4 +41,17 @@ test('Disk marks the targets on the broker that it draws, and no others', async 
   await page.draw();
   const marked = textsOf('.disk-bar .stage-mark').map((number) => targets[Number(number) - 1]);
   expect(marked).toEqual(['b2', 'orders-0', 'index:orders-0@b2', 'record:orders-0@b2#3']);
+});
+
+test('the Code panel shows the client that the newest paragraph marks', async () => {
+  const page = await openLesson(readCommitted);
+  await page.untilText('.client-code summary', 'consumer-1');
+  (await page.untilControl('Next')).click();
+  await page.untilText('.client-code summary', 'consumer-2');
+});
+
+test('the marks of two groups keep their names where their labels do not fit', async () => {
+  const page = await openLesson(readCommitted);
+  await page.untilText('.lane-track', 'billing: ');
+  await page.untilText('.lane-track', 'audit: 0');
 });

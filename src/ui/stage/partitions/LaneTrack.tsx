@@ -211,6 +211,7 @@ function ProgressMarks({
     bookmark: useSubject({ kind: 'committedOffset', key }),
     triangle: useSubject({ kind: 'position', key }),
   };
+  const prefix = isNamed ? `${progress.reader}: ` : '';
   const marks = (
     [
       ['bookmark', lane.committedOffset, progress.committed],
@@ -220,7 +221,7 @@ function ProgressMarks({
     .flatMap(([icon, name, offset]) => (offset === null ? [] : [{ icon, name, offset }]))
     .sort((a, b) => a.offset - b.offset)
     .map(({ icon, name, offset }, i) => {
-      const text = `${isNamed && i === 0 ? `${progress.reader}: ` : ''}${name} `;
+      const text = `${i === 0 ? prefix : ''}${name} `;
       return {
         icon,
         text,
@@ -231,7 +232,7 @@ function ProgressMarks({
       };
     });
   const [first, second] = marks;
-  const joined = `${isNamed ? `${progress.reader}: ` : ''}${lane.committedAndPosition} `;
+  const joined = `${prefix}${lane.committedAndPosition} `;
   const relabel = (texts: readonly (string | null)[]): typeof marks =>
     marks.map((mark, i) => {
       const text = texts[i] ?? mark.text;
@@ -239,8 +240,16 @@ function ProgressMarks({
       const number = i === 0 && texts[1] === joined ? '' : mark.number;
       return { ...mark, text, number, width: measure(text, { size: 12 }) + measure(number, LABEL) };
     });
-  // A label always stands beside its own mark, so it loses its words before it moves away.
-  const choices = [[], ...(first?.offset === second?.offset ? [['', joined]] : []), [''], [null, ''], ['', '']];
+  // A label always stands beside its own mark, so it loses its words before it moves away. The reader's name goes last.
+  const choices = [
+    [],
+    ...(first?.offset === second?.offset ? [['', joined]] : []),
+    [prefix],
+    [null, ''],
+    [prefix, ''],
+    [''],
+    ['', ''],
+  ];
   const placed = choices.map((texts) => placeMarkLabels(relabel(texts), width)).find((one) => one !== null) ?? [];
   const spans = progress.faults.slice(-1).map(({ from, end, times }) => {
     let [left, right] = [xOfOffset(slots, from) + 3, xOfOffset(slots, end) - 3];

@@ -6,6 +6,7 @@ import { tallyOf } from '../../../projection/processing-view.ts';
 import { Icon } from '../../components/Icon.tsx';
 import { ActionMenu } from '../../components/ActionMenu.tsx';
 import { usePage, usePlayground, useStrings } from '../../context/playground-context.tsx';
+import type { Dictionary } from '../../i18n/en.ts';
 import { useSend } from '../../menus/use-send.ts';
 import { LessonMarks } from '../shared/CardParts.tsx';
 import { ClientCard } from '../shared/ClientCard.tsx';
@@ -47,11 +48,7 @@ export const ReaderCard = memo(function ReaderCard({
       controls={
         <>
           {hasTransactions ? <b className="isolation">{isolation}</b> : null}
-          {isGroup ? (
-            <span className="note group-state">
-              {state === 'rebalancing' || state === 'noCoordinator' ? group[state] : group.members(reader.memberCount)}
-            </span>
-          ) : null}
+          {isGroup ? <span className="note group-state">{stateText(reader, group)}</span> : null}
         </>
       }
     >
@@ -72,15 +69,17 @@ export const ReaderCard = memo(function ReaderCard({
   );
 });
 
+function stateText({ state, memberCount }: ShownReader, texts: Dictionary['stage']['partitions']['group']): string {
+  return state === 'rebalancing' || state === 'noCoordinator' ? texts[state] : texts.members(memberCount);
+}
+
 /** Shows a group that is not open as one row, which a click opens. */
 export const ReaderRow = memo(function ReaderRow({ reader }: { readonly reader: ShownReader }) {
   const { store } = usePage().playground;
   const { group, lag } = useStrings().stage.partitions;
   const pausedCount = reader.members.filter(({ status }) => status === 'paused').length;
   const facts = [
-    ...(reader.isGroup
-      ? [reader.state === 'noCoordinator' ? group.noCoordinator : group.members(reader.memberCount)]
-      : []),
+    ...(reader.isGroup ? [stateText(reader, group)] : []),
     ...(pausedCount === 0 ? [] : [group.paused(pausedCount)]),
     ...(reader.lag === null ? [] : [`${lag} ${reader.lag}`]),
   ];
