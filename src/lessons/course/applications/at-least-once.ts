@@ -127,8 +127,8 @@ export const atLeastOnce: Lesson = {
   ],
   explanation: [
     {
-      en: 'The commit was ahead of the work, so the new process resumed past orders that had no bill. Committing first is at-most-once delivery: a crash repeats nothing, but can skip records.',
-      ko: '커밋이 작업보다 앞서 있었기 때문에 새 프로세스는 청구하지 않은 주문을 지나쳐서 시작했습니다. 먼저 커밋하는 방식이 최대 한 번(at-most-once)입니다. 장애가 나도 중복은 없지만 누락이 생길 수 있습니다.',
+      en: 'At the first crash, the code still committed before the work. So the new process resumed past orders that had no bill. Committing first is at-most-once delivery: a crash repeats nothing, but can skip records.',
+      ko: '첫 장애 때는 아직 코드가 작업보다 먼저 커밋했습니다. 그래서 새 프로세스는 청구하지 않은 주문을 지나쳐서 시작했습니다. 먼저 커밋하는 방식이 최대 한 번(at-most-once)입니다. 장애가 나도 중복은 없지만 누락이 생길 수 있습니다.',
       holds: HAS_SKIPPED,
       at: 'orders-0',
       replay: { until: 'firstAt("RecordsConsumed", firstAt("PositionReset"))', shows: HAS_SKIPPED },

@@ -163,8 +163,8 @@ export const exactlyOnce: Lesson = {
       replay: { until: 'firstAt("ProcessorStepChanged client=processor-1 step=fenced")', shows: IS_FENCED },
     },
     {
-      en: 'The invoice counts once, which is called exactly-once processing. But the code ran twice, and the guarantee covers only its result in Kafka. An email or a database write would have happened twice.',
-      ko: '유효한 청구서는 하나뿐이며, 이를 정확히 한 번(exactly-once) 처리라고 합니다. 하지만 코드는 두 번 실행됐고 보장되는 것은 카프카 안의 결과뿐입니다. 이메일 발송이나 데이터베이스 쓰기였다면 두 번 일어났을 것입니다.',
+      en: 'The invoice counts once, also in the group’s totals. This is called exactly-once processing. But the code ran twice, and the guarantee covers only its result in Kafka. An email or a database write would have happened twice.',
+      ko: '유효한 청구서는 하나뿐이고 그룹의 집계에도 한 번만 잡힙니다. 이를 정확히 한 번(exactly-once) 처리라고 합니다. 하지만 코드는 두 번 실행됐고 보장되는 것은 카프카 안의 결과뿐입니다. 이메일 발송이나 데이터베이스 쓰기였다면 두 번 일어났을 것입니다.',
       holds: 'duplicates(values("invoices-0")) == 1',
       at: 'invoices-0',
     },

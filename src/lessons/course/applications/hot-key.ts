@@ -34,8 +34,8 @@ export const hotKey: Lesson = {
   showsCode: ['producer-1'],
   situation: [
     {
-      en: 'Customers in Seoul wait for their bills, while other cities get theirs quickly. The key of each order is its city. About nine in ten have the key seoul, which goes to partition 0.',
-      ko: '다른 도시는 청구서가 금방 나가는데 서울 고객만 한참을 기다립니다. 주문의 키는 도시입니다. 열에 아홉쯤은 키가 seoul이고, 이 키는 파티션 0으로 갑니다.',
+      en: 'Bills are going out late, and most of the complaints come from Seoul. The key of each order is its city. About nine in ten have the key seoul, which goes to partition 0.',
+      ko: '청구서가 늦게 나가고 있고, 항의는 대부분 서울에서 들어옵니다. 주문의 키는 도시입니다. 열에 아홉쯤은 키가 seoul이고, 이 키는 파티션 0으로 갑니다.',
       holds:
         'key("orders-0", 0) == "seoul" && logEndOffset("orders-0") > 2 * (logEndOffset("orders-1") + logEndOffset("orders-2"))',
       at: 'orders-0',

@@ -156,8 +156,8 @@ export const howMany: Lesson = {
       },
     },
     {
-      en: `Now the lag is falling. {round(${COME})} orders arrive per second, and one consumer can process {round(${ONE_MANAGES}, 1)}. The ratio is {round(round(${COME}) / (${ONE_MANAGES}), 1)}, so the topic needs at least three partitions.`,
-      ko: `이제 랙이 줄어듭니다. 주문은 초당 {round(${COME})}건 들어오고 컨슈머 하나는 {round(${ONE_MANAGES}, 1)}건을 처리합니다. 나누면 {round(round(${COME}) / (${ONE_MANAGES}), 1)}이므로 파티션이 적어도 세 개 필요합니다.`,
+      en: `The lag grew until the idle members began to read, and now it is falling. {round(${COME})} orders arrive per second, and one consumer can process {round(${ONE_MANAGES}, 1)}. The ratio is {round(round(${COME}) / (${ONE_MANAGES}), 1)}, so the topic needs at least three partitions.`,
+      ko: `랙은 다른 멤버들이 읽기 시작할 때까지 늘다가 이제 줄어듭니다. 주문은 초당 {round(${COME})}건 들어오고 컨슈머 하나는 {round(${ONE_MANAGES}, 1)}건을 처리합니다. 나누면 {round(round(${COME}) / (${ONE_MANAGES}), 1)}이므로 파티션이 적어도 세 개 필요합니다.`,
       holds: `round(${COME}) / (${ONE_MANAGES}) > 2 && round(${COME}) / (${ONE_MANAGES}) <= 3`,
       at: 'lag:billing',
     },

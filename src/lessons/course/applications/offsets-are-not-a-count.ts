@@ -56,8 +56,8 @@ export const offsetsAreNotACount: Lesson = {
       at: {},
       pauses: true,
       text: {
-        en: 'Accounting wants a daily count of orders. A colleague suggests using the log end offset, the offset that the next record will get. You try it on an empty partition.',
-        ko: '회계 팀이 일일 주문 건수를 요청했습니다. 동료는 다음 레코드가 받을 오프셋인 로그 끝 오프셋을 쓰자고 합니다. 빈 파티션에서 시험해 봅니다.',
+        en: 'Accounting wants a daily count of orders. A colleague suggests using the log end offset, the offset that the next record will get. You try it on an empty partition with one replica, where it equals the high watermark.',
+        ko: '회계 팀이 일일 주문 건수를 요청했습니다. 동료는 다음 레코드가 받을 오프셋인 로그 끝 오프셋을 쓰자고 합니다. 빈 파티션에서 시험해 봅니다. 복제본이 하나라서 이 값은 하이워터마크와 같습니다.',
       },
       target: 'orders-0',
     },

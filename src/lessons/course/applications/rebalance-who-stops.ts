@@ -1,5 +1,5 @@
 import { oneBroker, orderProducer } from '../../../scenario/format/building-blocks.ts';
-import type { Lesson } from '../../format/lesson.ts';
+import type { Lesson, Move } from '../../format/lesson.ts';
 import { keptRunning } from '../../format/conditions.ts';
 import type { ConsumerSpec } from '../../../engine/world/command-fields.ts';
 import { addConsumer } from '../../format/moves.ts';
@@ -32,6 +32,17 @@ const joined = (group: Group): string =>
   `groupState("${group}") == "Stable" && members("${group}") - idle("${group}") >= 3 && quiet("GroupAssigned groupId=${group}") > 2 && ${keptRunning(`${group}-1`)}`;
 const gaveUp = (client: string): string => `count("PartitionsRevoked client=${client}") > 0`;
 const STALLED_S = '{seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1")}';
+const STALL = {
+  until: 'firstAt("PartitionsRevoked client=eager-1") + 0.5',
+  shows: 'size(assigned("eager-1")) == 0',
+} as const;
+
+/** The stage shows one group at a time, so this move waits while the other group's third member joins. */
+function grow(group: Group, other: Group): Move {
+  const move = addConsumer(`${group}-3`, member(group, 0));
+  const isJoining = `count("ProcessStarting host=${other}-3") > 0 && count("PositionReset client=${other}-3") == 0`;
+  return { ...move, when: `${move.when} && !(${isJoining})` };
+}
 
 export const whoStops: Lesson = {
   format: 1,
@@ -77,10 +88,10 @@ export const whoStops: Lesson = {
         ko: '두 그룹에서 모두 멈춘다',
         holds: `${gaveUp('eager-1')} && ${gaveUp('coop-1')}`,
         reply: {
-          en: 'That was true before Kafka 2.4. Here coop-1 kept its partitions and continued reading.',
-          ko: '카프카 2.4 이전에는 그랬습니다. 여기서 coop-1은 파티션을 그대로 맡은 채 계속 읽었습니다.',
+          en: 'That was true before Kafka 2.4. Here only eager stopped like this, while coop-1 kept its partitions and continued reading.',
+          ko: 'Kafka 2.4 전에는 그랬습니다. 여기서는 eager만 이렇게 멈췄고, coop-1은 파티션을 그대로 맡은 채 계속 읽었습니다.',
           holds: `!(${gaveUp('coop-1')})`,
-          at: 'coop-1',
+          at: 'group:eager',
         },
       },
       {
@@ -106,6 +117,7 @@ export const whoStops: Lesson = {
         },
       },
     ],
+    replay: STALL,
   },
   task: {
     en: 'Grow each group to three members, one group at a time. Find out which members keep their partitions meanwhile.',
@@ -134,18 +146,18 @@ export const whoStops: Lesson = {
       },
     ],
   },
-  solution: [addConsumer('eager-3', member('eager', 0)), addConsumer('coop-3', member('coop', 0))],
+  solution: [grow('eager', 'coop'), grow('coop', 'eager')],
   explanation: [
     {
       en: `In an eager rebalance, each member gives up all its partitions and rejoins the group. eager-1 did so promptly, then had nothing to read for ${STALLED_S} seconds. The group had to wait for every member’s next poll().`,
       ko: `eager 리밸런싱에서는 멤버마다 파티션을 모두 반납하고 그룹에 다시 참여합니다. eager-1은 금방 반납했지만 ${STALLED_S}초 동안 읽을 것이 없었습니다. 모든 멤버의 다음 poll()을 기다려야 하기 때문입니다.`,
       holds: 'seconds("PartitionsRevoked client=eager-1", "PartitionsAssigned client=eager-1") > 1',
       at: 'group:eager',
-      replay: { until: 'firstAt("PartitionsRevoked client=eager-1") + 0.5', shows: 'size(assigned("eager-1")) == 0' },
+      replay: STALL,
     },
     {
       en: 'A cooperative assignor revokes only the partitions that must move, so just {count("PartitionsRevoked group=coop")} member gave one up. This takes an extra round, but the others keep reading.',
-      ko: 'cooperative 방식은 옮겨야 할 것만 거둡니다. 파티션을 내놓은 멤버는 {count("PartitionsRevoked group=coop")}개뿐입니다. 한 차례를 더 거치지만 나머지는 계속 읽습니다.',
+      ko: 'cooperative 방식은 옮겨야 할 파티션만 회수합니다. 파티션을 내놓은 멤버는 {count("PartitionsRevoked group=coop")}개뿐입니다. 리밸런싱을 한 차례 더 거치지만 나머지 멤버는 계속 읽습니다.',
       holds: 'count("PartitionsRevoked group=coop") == 1',
       at: 'group:coop',
       replay: {

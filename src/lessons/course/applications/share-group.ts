@@ -7,6 +7,10 @@ const PROCESSING_MS = 4000;
 const BILLING = member({ 'max.poll.records': '1' }, { processingMs: PROCESSING_MS });
 const NEW_MEMBER_WORKS = 'count("ShareRecordsChanged cause=accept clientId=consumer-4") > 0';
 const ITS_FIRST = 'first("ShareRecordsChanged cause=fetch clientId=consumer-4", "firstOffset")';
+const FIRST_LOCK = {
+  until: 'firstAt("ShareRecordsChanged cause=fetch clientId=consumer-4") + 1',
+  shows: `has(${HOLDERS}, "consumer-4")`,
+} as const;
 
 export const shareGroup: Lesson = {
   ...SHARE_LESSON,
@@ -35,8 +39,8 @@ export const shareGroup: Lesson = {
       at: 'group:billing',
     },
     {
-      en: 'packing reads the same orders as a share group, which is new in Kafka 4. The leader tracks a state for each of its records.',
-      ko: 'packing은 같은 주문을 Kafka 4에 새로 생긴 공유 그룹으로 읽습니다. 리더는 이 그룹의 레코드마다 상태를 관리합니다.',
+      en: 'packing reads the same orders, but it is a share group, which is new in Kafka 4. The leader tracks a state for each of its records.',
+      ko: 'packing도 같은 주문을 읽지만, Kafka 4에 새로 생긴 공유 그룹입니다. 리더는 이 그룹의 레코드마다 상태를 관리합니다.',
       holds: `size(${HOLDERS}) == 1`,
       at: 'group:packing',
     },
@@ -81,6 +85,7 @@ export const shareGroup: Lesson = {
         },
       },
     ],
+    replay: FIRST_LOCK,
   },
   task: {
     en: 'Get two orders of this one partition packed at the same time. Watch the states under the records.',
@@ -132,10 +137,7 @@ export const shareGroup: Lesson = {
       ko: `consumer-4는 Fetch 요청으로 오프셋 {${ITS_FIRST}}(을)를 획득했습니다. 리더가 그 레코드를 이 멤버 몫으로 잠갔다는 뜻입니다. 잠겨 있는 동안 다른 멤버는 다른 레코드를 받습니다.`,
       holds: NEW_MEMBER_WORKS,
       at: `record:orders-0#{${ITS_FIRST}}`,
-      replay: {
-        until: 'firstAt("ShareRecordsChanged cause=fetch clientId=consumer-4") + 1',
-        shows: `has(${HOLDERS}, "consumer-4")`,
-      },
+      replay: FIRST_LOCK,
     },
     {
       en: 'A member acknowledges each finished record, instead of committing an offset. The group’s start offset marks the oldest unfinished one. Finished records stay in the log, so other groups can still read them.',

@@ -178,7 +178,7 @@ export const paymentsTopic: Lesson = {
       at: 'isr:payments-0',
     },
     {
-      en: 'You tested one failure. Now open “Try to break it”: kills, pauses and cut links can lose a payment with the old settings, but do not with yours.',
+      en: 'You tested one sequence of failures. Now open “Try to break it”: kills, pauses and cut links can lose a payment with the old settings, but do not with yours.',
       ko: '방금 시험한 장애는 한 가지뿐입니다. ‘깨뜨려 보기’를 열어 보세요. 강제 종료, 일시 정지, 연결 끊기는 이전 설정에서는 결제를 유실시키지만 지금 설정에서는 그러지 못합니다.',
       holds: IS_SAFE,
     },

@@ -77,7 +77,7 @@ export const retentionOvertakes: Lesson = {
           en: `That would need auto.offset.reset=earliest. With the default, latest, it jumped to the end of the log, at offset {${RESUMED_AT}}.`,
           ko: `그러려면 auto.offset.reset=earliest여야 합니다. 기본값이 latest라서 로그의 끝인 오프셋 {${RESUMED_AT}}(으)로 건너뛰었습니다.`,
           holds: HAS_JUMPED,
-          at: 'consumer-1',
+          at: 'orders-0',
         },
       },
       {

@@ -5,6 +5,10 @@ import { WRITING } from '../../format/openings.ts';
 /** The first offset that broker 2 lacks when the lesson opens. */
 const MISSING = 'opening(logEndOffset("orders-0", 2))';
 const SAME_THERE = `value("orders-0", ${MISSING}, 1) == value("orders-0", ${MISSING}, 2)`;
+const TRUNCATION = {
+  until: 'firstAt("LogTruncated topic=orders brokerId=1")',
+  shows: `logEndOffset("orders-0", 1) == ${MISSING}`,
+} as const;
 
 export const uncleanElection: Lesson = {
   format: 1,
@@ -43,8 +47,8 @@ export const uncleanElection: Lesson = {
       at: 'orders-0@b1',
     },
     {
-      en: 'Broker 2 is running again, but it is behind. Its log end offset, the next offset to write, is {logEndOffset("orders-0", 2)}, while broker 1’s is {logEndOffset("orders-0", 1)}.',
-      ko: '브로커 2는 다시 실행 중이지만 뒤처져 있습니다. 다음에 쓸 오프셋인 로그 끝 오프셋이 브로커 2는 {logEndOffset("orders-0", 2)}, 브로커 1은 {logEndOffset("orders-0", 1)}입니다.',
+      en: 'Broker 2 is running again, but it is behind. Its log end offset, the next offset to write, is {logEndOffset("orders-0", 2)}, while broker 1’s is {logEndOffset("orders-0", 1)}. HW is the high watermark that each last saved to disk.',
+      ko: '브로커 2는 다시 실행 중이지만 뒤처져 있습니다. 다음에 쓸 오프셋인 로그 끝 오프셋이 브로커 2는 {logEndOffset("orders-0", 2)}, 브로커 1은 {logEndOffset("orders-0", 1)}입니다. HW는 각 브로커가 마지막으로 디스크에 저장한 하이워터마크입니다.',
       holds: 'process("b2") == "running" && logEndOffset("orders-0", 2) < logEndOffset("orders-0", 1)',
       at: 'log-end:orders-0@b2',
       reveals: ['offsets'],
@@ -90,13 +94,14 @@ export const uncleanElection: Lesson = {
         ko: '브로커 1에만 남아 두 로그가 달라진다',
         holds: `lost() > 0 && !(${SAME_THERE})`,
         reply: {
-          en: `Both logs now have the same record at offset {${MISSING}}. A returning follower finds where its log diverges from the leader’s and truncates it there.`,
-          ko: `지금은 두 로그의 오프셋 {${MISSING}}에 같은 레코드가 있습니다. 돌아온 팔로워는 리더의 로그와 어디서부터 불일치하는지 알아내고, 자기 로그를 거기서 자릅니다.`,
+          en: `A returning follower finds where its log diverges from the leader’s, here at offset {${MISSING}}. It truncates its log there, and then fetches the leader’s records.`,
+          ko: `돌아온 팔로워는 리더의 로그와 불일치가 시작되는 곳, 여기서는 오프셋 {${MISSING}}(을)를 찾습니다. 자기 로그를 거기서 잘라낸 뒤 리더의 레코드를 복제합니다.`,
           holds: SAME_THERE,
           at: 'orders-0@b1',
         },
       },
     ],
+    replay: TRUNCATION,
   },
   task: {
     en: 'Get orders flowing without broker 1. Then bring it back, and find out what became of its records.',
@@ -142,15 +147,15 @@ export const uncleanElection: Lesson = {
   ],
   explanation: [
     {
-      en: 'Broker 1 had committed records alone, so it was the only replica known to have them all. That is why the controller left orders-0 without a leader.',
+      en: 'Broker 1 had been alone in the ISR, so it was the only replica known to have every committed record. That is why the controller left orders-0 without a leader.',
       ko: '브로커 1이 혼자 커밋한 레코드가 있어서, 커밋된 레코드를 모두 가졌다고 볼 수 있는 복제본은 브로커 1뿐이었습니다. 그래서 컨트롤러는 orders-0을 리더 없이 두었습니다.',
       holds: '!has(opening(isr("orders-0")), 2)',
       at: 'leader:orders-0',
       replay: { until: '0', shows: 'leader("orders-0") == -1' },
     },
     {
-      en: 'Broker 2 wrote new records starting at offset {opening(logEndOffset("orders-0", 2))}. Broker 1 had different records at those offsets.',
-      ko: '브로커 2는 오프셋 {opening(logEndOffset("orders-0", 2))}부터 새 레코드를 썼습니다. 브로커 1의 그 자리에는 다른 레코드가 있었습니다.',
+      en: 'Broker 2 wrote new records starting at offset {opening(logEndOffset("orders-0", 2))}. Broker 1 had different records from that offset on, which are drawn in red.',
+      ko: '브로커 2는 오프셋 {opening(logEndOffset("orders-0", 2))}부터 새 레코드를 썼습니다. 브로커 1에는 그 자리부터 다른 레코드가 있었고, 빨간색으로 표시됩니다.',
       holds: 'count("LeaderElected topic=orders strategy=unclean") > 0',
       at: 'orders-0@b2',
       replay: {
@@ -163,10 +168,7 @@ export const uncleanElection: Lesson = {
       ko: '{first("LogTruncated topic=orders brokerId=1", "from")}에서 끝나던 브로커 1의 로그는 오프셋 {first("LogTruncated topic=orders brokerId=1", "to")}부터 잘려 나갔습니다. 새 리더의 로그에 맞추느라 ack를 받은 레코드 {lost()}개가 사라졌습니다.',
       holds: 'count("LogTruncated topic=orders brokerId=1") > 0 && lost() > 0',
       at: 'orders-0@b1',
-      replay: {
-        until: 'firstAt("LogTruncated topic=orders brokerId=1")',
-        shows: `logEndOffset("orders-0", 1) == ${MISSING}`,
-      },
+      replay: TRUNCATION,
     },
     {
       en: 'If you had restarted broker 1 instead, it would have become the leader and nothing would have been lost.',
