@@ -24,6 +24,7 @@ import { LessonCode } from '../client-code/LessonCode.tsx';
 import { ReplayButton } from './ReplayButton.tsx';
 import { usePlaceLabel } from './use-place-label.ts';
 import { useIsInClass } from './use-is-in-class.ts';
+import { useIsJustSolved } from './use-is-just-solved.ts';
 import { scrollToText } from './scroll-to-text.ts';
 
 const NO_SENSES: readonly Sense[] = [];
@@ -155,6 +156,7 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
     currentPhase(open) === 'watching' ? previousStepUs(open, view.nowUs) !== null : open.at > 0,
   );
   const may = canAdvance(open);
+  const isJustSolved = useIsJustSolved();
   const isWorking = currentPhase(open) === 'doing' && !may;
   const path = useChosenPath();
   const following = isLast ? (positionInCourse(open.lesson, path)?.next ?? null) : null;
@@ -165,13 +167,23 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
         {strings.back}
       </button>
       {following === null ? null : (
-        <button type="button" className="btn pri" onClick={() => startCourseLesson(playground, following)}>
+        <button
+          type="button"
+          className="btn pri"
+          onClick={() => startCourseLesson(playground, following)}
+          disabled={isJustSolved}
+        >
           <span className="lesson-next">{strings.nextLesson(inLanguage(following.title))}</span>
           <Icon name="next" size={13} />
         </button>
       )}
       {isLast && following === null ? (
-        <button type="button" className="btn pri" onClick={() => setUiState(playground.store, { dialog: 'lessons' })}>
+        <button
+          type="button"
+          className="btn pri"
+          onClick={() => setUiState(playground.store, { dialog: 'lessons' })}
+          disabled={isJustSolved}
+        >
           {strings.toCourse}
         </button>
       ) : null}
@@ -183,7 +195,7 @@ function LessonFoot({ open }: { readonly open: OpenLesson }) {
           type="button"
           className="btn pri"
           onClick={guide.next}
-          disabled={!may}
+          disabled={!may || isJustSolved}
           title={isPrediction && !may ? strings.chooseFirst : undefined}
         >
           {isPrediction ? strings.begin : strings.next}

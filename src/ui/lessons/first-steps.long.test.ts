@@ -7,6 +7,7 @@ import { CONCEPTS } from '../../lessons/format/concepts.ts';
 import { inMode } from '../../lessons/modes.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
 import { markTerms } from '../glossary/mark-terms.ts';
+import { guideOf } from './guide.ts';
 import { answerQuestion, openLesson, textsOf } from './live-page.test-support.tsx';
 
 /** Every rule of this style sheet hides something. */
@@ -46,7 +47,9 @@ test.each(FIRST_STEPS_CHAPTERS)(
         for (const text of untaughtTexts()) early.add(`${id}: ${text}`);
         answerQuestion();
         // This key reads on and makes the task's next move.
-        await pressKeys(document.body, 'PageDown');
+        if (textsOf('.lesson-outcome').length === 0) await pressKeys(document.body, 'PageDown');
+        // At a verdict, the key would have to wait for a second.
+        else guideOf(page.playground).next();
         // The key also presses Play, after which the first frame advances no time.
         await page.draw();
         expect(textsOf('.lesson-remember'), id).toHaveLength(1);

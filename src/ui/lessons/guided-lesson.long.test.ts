@@ -1,5 +1,5 @@
 // @vitest-environment dom
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { highWatermark } from '../../lessons/course/first-steps/high-watermark.ts';
 import { inSyncReplicas } from '../../lessons/course/first-steps/in-sync-replicas.ts';
 import { packJson } from '../../scenario/links/packed-link.ts';
@@ -96,8 +96,17 @@ test('a teacher’s lesson is completed by keyboard, and is shared on its own se
   await page.untilText(LESSON, 'Your turn');
   await page.press('ArrowRight');
   await page.untilTexts('.goal-reached', [/./]);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldClearNativeTimers: true });
+  onTestFinished(() => void vi.useRealTimers());
   await page.press('ArrowRight');
   await page.untilText(LESSON, 'As you predicted');
+  // A press that was meant for the next move must not pass the verdict.
+  controlsNamed('Next')[0]?.click();
+  await page.press('ArrowRight');
+  expect(textsOf('.lesson-texts li')).toEqual([]);
+  vi.advanceTimersByTime(1000);
+  vi.useRealTimers();
+  await page.untilControl('Next');
   await page.press('PageDown', 'PageDown', 'PageDown', 'PageDown');
   await page.click(/^Compare with a recording/);
   await page.until(() =>

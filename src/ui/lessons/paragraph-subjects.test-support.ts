@@ -69,7 +69,9 @@ export async function readParagraphs(lesson: Lesson): Promise<readonly ShownPara
     answerQuestion();
     // The task may end while a page is read, and its verdict must not be passed.
     const waitsForPause = currentPhase(open) === 'watching' && isTimeAdvancing(page.state);
-    if (current().at === open.at && !waitsForPause) await pressKeys(document.body, 'PageDown');
+    // The key would have to wait for a second at each verdict.
+    if (currentPhase(open) === 'after') guide.next();
+    else if (current().at === open.at && !waitsForPause) await pressKeys(document.body, 'PageDown');
     await page.draw();
     await page.draw();
   }

@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { canAdvance } from '../../app/lessons/lesson-guide.ts';
 import { usePage, usePlayground } from '../context/playground-context.tsx';
+import { useIsJustSolved } from './use-is-just-solved.ts';
 import { useGuide, useLessons } from './use-lesson.ts';
 import { awaitsAnswer, currentPhase, type OpenLesson } from '../../lessons/open-lesson.ts';
 
@@ -17,9 +18,11 @@ export function useArrowKeys(): boolean {
   const guide = useGuide();
   const shown = useLessons((state) => state.open);
   const isAsking = usePlayground(({ view }) => shown !== null && awaitsAnswer(shown, view.nowUs));
+  const isJustSolved = useIsJustSolved();
   const [offersSkip, setOffersSkip] = useState(false);
   if (offersSkip && !isAsking) setOffersSkip(false);
   const forward = (open: OpenLesson, { repeat }: KeyboardEvent): void => {
+    if (isJustSolved) return;
     const needsAnswer = awaitsAnswer(open, store.getState().view.nowUs);
     if (canAdvance(open) && !needsAnswer) return guide.next();
     // Key repeat must not pass a question or solve the task.
