@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/react/shallow';
 import type { SimpleCard } from '../../layout/simple-layout.ts';
 import type { PartitionView, BrokerView, ReplicaView, View } from '../../../projection/view.ts';
 import { usePlayground, useStrings } from '../../context/playground-context.tsx';
-import { brokerByHost, isTaught } from '../../../app/store/selectors.ts';
+import { brokerByHost, isFigure, isTaught } from '../../../app/store/selectors.ts';
 import { appearanceOfHost, brokerAppearanceInCluster, type BrokerAppearance } from '../shared/appearance.ts';
 import { useBrokerFault, useSessionSecondsLeft } from '../shared/broker-chips.ts';
 import { LessonMarks, MachineButton, ProcessButton } from '../shared/CardParts.tsx';
@@ -159,6 +159,9 @@ function ReplicaTexts({ partition, broker, replica, fault, showsEpoch, isWide }:
         : simple.statuses[status.activity]
       : simple.statuses.diverged(replica.divergedFrom);
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
+  // The lessons teach "in sync" before the ISR, but a figure hides both.
+  const hidesSync = usePlayground((state) => isFigure(state) && !isTaught(state, 'isr'));
+  const isHidden = (hidesSync && activity === simple.statuses.inSync) || !hasOnlyTaughtTerms(activity);
   return (
     <p className="role">
       <span className={`role-chip ${role.style}`} data-subject={isLeaderOrNone ? subject : undefined}>
@@ -166,7 +169,7 @@ function ReplicaTexts({ partition, broker, replica, fault, showsEpoch, isWide }:
         {simple.roles[role.name]}
       </span>
       {timer === null ? (
-        <span>{fault ?? (hasOnlyTaughtTerms(activity) ? activity : '')}</span>
+        <span>{fault ?? (isHidden ? '' : activity)}</span>
       ) : (
         <IsrCountdown timer={timer} length={isWide ? 'long' : 'short'} />
       )}

@@ -1,8 +1,10 @@
 // @vitest-environment dom
 import { describe, expect, test } from 'vitest';
+import { setUiState } from '../../../app/store/playground-store.ts';
 import { inSyncReplicas } from '../../../lessons/course/first-steps/in-sync-replicas.ts';
 import { EvaluatedRun } from '../../../runtime/expressions/evaluated-run.ts';
 import { defaultCluster } from '../../../scenario/built-in/default-cluster.ts';
+import { figureOf } from '../../app/figure.ts';
 import { textsOf } from '../../lessons/live-page.test-support.tsx';
 import { openStage } from '../../menus/menus.test-support.tsx';
 
@@ -63,6 +65,14 @@ test('a short delay marks the link, and starts no countdown', async () => {
   await click(...DELAYS, 'Delay by 1 s');
   expect(await watch(play, 12_000)).toEqual([['slow link to leader', 0]]);
   expect([statusOf('b1'), statusOf('b3')]).toEqual(['takes writes', 'in sync']);
+});
+
+test('a figure that hides the ISR calls no follower in sync', async () => {
+  const { play, playground } = await openStage();
+  const revealed = figureOf(new URLSearchParams('show=producers&hide=isr'))?.revealed ?? null;
+  setUiState(playground.store, { isBareEmbed: true, revealed });
+  await play(STEP_MS);
+  expect(['b1', 'b2', 'b3'].map(statusOf)).toEqual(['takes writes', '', '']);
 });
 
 test('the page promises no removal of a follower that is the ZooKeeper controller, whose link the request needs', async () => {
