@@ -68,10 +68,24 @@ export function eventReports(input: NarrationInput): readonly Report[] {
 }
 
 /** Returns false if the state that an event reports has changed since, so that its sentence would mislead. */
-function isStillTrue({ event, host }: EventView, { brokers, metadata }: View): boolean {
+function isStillTrue({ event, host, atUs }: EventView, view: View): boolean {
+  const { brokers, metadata } = view;
+  if (event.type === 'RecordsFailed') return !predatesConfigChange(atUs, view);
   if (event.type === 'ControllerElected') return metadata.controller === event.brokerId;
   if (event.type === 'ControllerActivated') return metadata.controller === event.nodeId;
   return event.type !== 'ZooKeeperSessionLost' || brokers.find((row) => row.host === host)?.session !== 'connected';
+}
+
+/** A response that arrives this soon after a config has changed may have been decided under the old one. */
+const IN_FLIGHT_US = 1_000_000;
+
+/** Returns whether the latest action is a finished change of configs that came too late for a request. */
+function predatesConfigChange(respondedUs: number, { commands: { action }, events }: View): boolean {
+  if (action?.commands.at(-1)?.type !== 'alterConfig') return false;
+  const done = events.findLast(
+    ({ event }) => event.type === 'CommandDone' && action.commandIds.includes(event.commandId),
+  );
+  return done !== undefined && respondedUs < done.atUs + IN_FLIGHT_US;
 }
 
 function priorityOf({ host, event }: EventView, { view }: NarrationInput): 'reaction' | 'routine' | undefined {
