@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../../../engine/world/command.ts';
+import type { ClusterMode } from '../../../engine/world/scenario.ts';
 import { solve } from '../../../lessons/check-guided.ts';
 import { lessonOf } from '../../../lessons/course/course.ts';
+import { inMode } from '../../../lessons/modes.ts';
 import { playToOpening } from '../../../lessons/play-lesson.test-support.ts';
 import type { View } from '../../view.ts';
 import { builtInScenario } from '../../../scenario/built-in/built-in-scenarios.ts';
@@ -88,8 +90,9 @@ test('reports a loss instead of the election that caused it', () => {
   expect(reportOn(view).headline).toBe('payments-0 lost 1 acknowledged record.');
 });
 
-function endOfLesson(id: string): View {
-  const lesson = lessonOf(id) ?? expect.unreachable();
+function endOfLesson(id: string, mode?: ClusterMode): View {
+  const written = lessonOf(id) ?? expect.unreachable();
+  const lesson = mode === undefined ? written : inMode(written, mode);
   const player = playToOpening(lesson, lesson.run.seed);
   solve(lesson, player);
   return player.view();
@@ -100,6 +103,11 @@ test('reports and marks the return to the ISR at the end of the ISR lesson', () 
   expect(reportOn(view).headline).toMatch(/^Broker \d caught up and joined the ISR\.$/);
   const span = { window: { fromUs: view.nowUs - 35_000_000, toUs: view.nowUs + 5_000_000 }, x0: 0, x1: 400 };
   expect(mergeMarkers(view.run.servers, view.events, 'en', span).at(-1)?.label).toMatch(/^Broker \d joined ISR$/);
+});
+
+test('does not say that the controller waits for several crashed brokers when only one can be elected', () => {
+  const view = endOfLesson('two-replicas', 'kraft');
+  expect(reportOn(view).detail).toMatch(/^No in-sync replica is available/);
 });
 
 test('reports diverged logs instead of the last start at the end of the lesson before leader epochs', () => {

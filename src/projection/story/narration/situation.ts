@@ -97,7 +97,7 @@ export interface LeaderDown {
   /** The replicas whose brokers are down. */
   readonly down: readonly number[];
   readonly areAllBrokersDown: boolean;
-  /** Whether every broker that could be elected has crashed, so that the KRaft controller will trust none of them. */
+  /** Whether several brokers could be elected and all have crashed, so that the KRaft controller will trust none of them. */
   readonly haveAllCrashed: boolean;
   /** Whether no replica is eligible, even if all of them return. */
   readonly needsUncleanElection: boolean;
@@ -201,6 +201,7 @@ function leaderDown(view: View, partition: PartitionView, outage: Outage): Leade
     areAllBrokersDown: view.brokers.every(isDown),
     // Without ELR, a leaderless partition keeps its last ISR member, which is elected even after a crash.
     haveAllCrashed:
+      new Set([...isr, ...elr, ...lastKnownElr]).size > 1 &&
       (leader !== -1 || isr.length === 0) &&
       [...isr, ...elr].every((id) => brokerById(view, id)?.registration?.hasCrashed === true),
     needsUncleanElection: outage.cause === 'noLeader' && isr.length + elr.length + lastKnownElr.length === 0,
