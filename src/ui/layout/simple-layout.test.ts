@@ -21,6 +21,24 @@ function layout(size: typeof LAPTOP, { count = 3, replicas = count, leader = 1 }
   });
 }
 
+test('on a phone, the producer’s link starts above the rows of the other producers', () => {
+  const brokers = [{ host: 'b1', hasReplica: true }];
+  const input = {
+    width: 376,
+    height: 0,
+    form: 'narrow',
+    brokers,
+    leader: 'b1',
+    hasPosts: true,
+    detailRows: 0,
+  } as const;
+  const startOf = (otherProducerCount: number): number | undefined => {
+    const stacked = layoutSimple({ ...input, otherProducerCount });
+    return replicaLink(stacked, new Map(), 'producer', stacked.cards[0] ?? expect.unreachable()).path[0]?.y;
+  };
+  expect([startOf(0), startOf(2)]).toEqual([-28, -72]);
+});
+
 function everyLayout(size: typeof LAPTOP): SimpleLayout[] {
   return [1, 2, 3, 4, 5, 7].flatMap((count) =>
     Array.from({ length: Math.min(5, count) }, (_, i) => i + 1).flatMap((replicas) =>

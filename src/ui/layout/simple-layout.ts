@@ -29,6 +29,8 @@ export interface SimpleInput {
   readonly zoneRows?: number;
   /** A list of consumers needs a wider column. */
   readonly hasSeveralConsumers?: boolean;
+  /** The producers that are listed at the bottom of the producer's card. */
+  readonly otherProducerCount?: number;
   /** The parts that will never be drawn, and so need no space. */
   readonly omitted?: Readonly<Record<'producer' | 'consumer' | 'strip', boolean>> | undefined;
 }
@@ -263,6 +265,7 @@ function zoneFooterHeight(serverCount: number, cardWidth: number): number {
 export const SIDE_GUTTER = 30;
 /** The space above the first card holds the high watermark's label. */
 const STACKED_TOP = 30;
+const OTHER_PRODUCER_HEIGHT = 22;
 const STACKED = { gap: 8, footerWidth: 112, tankRows: 5, emptyHeight: 62, tabHeight: 26, sessionHeight: 22 } as const;
 
 /** Puts each broker in a row of its own, with its name beside a short tank. */
@@ -313,7 +316,7 @@ function stacked(input: SimpleInput): SimpleLayout {
     footer: 'stacked',
     linkRows: [],
     hasCaption: false,
-    producer: { x, y: -50, width: width - x, height: 50 },
+    producer: { x, y: -50 - (input.otherProducerCount ?? 0) * OTHER_PRODUCER_HEIGHT, width: width - x, height: 50 },
     consumer: { x, y: height + 10, width: width - x, height: 50 },
     gutter,
     strip,

@@ -47,6 +47,7 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
   const producer = usePlayground(({ view }) => writerOf(view, partition?.topic)?.host);
   const consumer = usePlayground(({ view }) => readerOf(view, partition?.key ?? '')?.host);
   const hasSeveralConsumers = usePlayground(({ view }) => view.consumers.length > 1);
+  const otherProducerCount = usePlayground(({ view }) => Math.max(0, view.producers.length - 1));
   const leader = usePlayground(({ view }) =>
     partition === null ? null : (shownLeaderOf(view, partition)?.host ?? null),
   );
@@ -82,7 +83,7 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
     const input = { ...size, form, leader, hasPosts, detailRows, hasUnflushedCount: details.disk, hasSeveralConsumers };
     const layout = layoutSimple(
       columns === null
-        ? { ...input, brokers: shown, omitted }
+        ? { ...input, brokers: shown, omitted, otherProducerCount }
         : { ...input, brokers: columns.slots, zoneRows: columns.rowCount },
     );
     return { layout, rows: followerRows(layout, slowest), columns, details, hasProducer, hasConsumer };
@@ -101,6 +102,7 @@ export function useReplicaScene({ size, form, partition, hasProducer, hasConsume
     producer,
     consumer,
     hasSeveralConsumers,
+    otherProducerCount,
     hasProducer,
     hasConsumer,
   ]);
