@@ -140,8 +140,8 @@ export const batches: Lesson = {
       replay: { until: 'latestAt("RecordsAcknowledged client=producer-1")', shows: `${IN_LAST} >= 5` },
     },
     {
-      en: 'The cost is latency. A batch waited an average of {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)} seconds in the producer. That is linger.ms, except that a restarted producer’s first batch also waits for a connection to the leader.',
-      ko: '대신 지연이 늘어납니다. 배치는 프로듀서 안에서 평균 {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)}초를 기다렸습니다. linger.ms만큼 기다리되, 재시작한 프로듀서의 첫 배치는 리더와 연결되는 시간도 더 기다립니다.',
+      en: 'The cost is latency. Lately, a batch has waited about {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)} seconds in the producer. That is linger.ms, except that a restarted producer’s first batch also waits for a connection to the leader.',
+      ko: '대신 지연이 늘어납니다. 최근의 배치는 프로듀서 안에서 약 {round(metric("producer-1", "record-queue-time-avg") / 1000, 1)}초를 기다렸습니다. linger.ms만큼 기다리되, 재시작한 프로듀서의 첫 배치는 리더와 연결되는 시간도 더 기다립니다.',
       holds: 'metric("producer-1", "record-queue-time-avg") > 1000',
       at: 'batches:producer-1',
     },

@@ -132,8 +132,8 @@ export const acks: Lesson = {
     ],
     hints: [
       {
-        en: 'Broker 2 must be missing some records when broker 1 fails. You have 30 seconds before the leader removes it from the ISR.',
-        ko: '브로커 1이 다운되는 순간 브로커 2에 빠진 레코드가 있어야 합니다. 리더가 브로커 2를 ISR에서 빼기까지 30초가 있습니다.',
+        en: 'Broker 2 must be missing some records when broker 1 fails. You have at least 30 seconds before the leader removes it from the ISR.',
+        ko: '브로커 1이 다운되는 순간 브로커 2에 빠진 레코드가 있어야 합니다. 리더가 브로커 2를 ISR에서 빼기까지 적어도 30초가 있습니다.',
       },
       {
         en: 'Click broker 1, open “Network” and cut the link to broker 2. Wait three seconds, then click broker 1 again and choose “Kill”.',
