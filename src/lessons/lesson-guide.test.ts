@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { assert } from '../engine/kernel/assert.ts';
 import { startPlayground, type Playground } from '../app/playground.ts';
+import { setUiState } from '../app/store/playground-store.ts';
 import type { Session, SessionListener } from '../runtime/api/session.ts';
 import { fixtureSession } from '../testing/fixtures/fixture-session.ts';
 import type { SharedRun } from '../scenario/links/shared-run.ts';
@@ -85,6 +86,17 @@ test('finishes a lesson once its goals are reached', () => {
   reachAll();
   expect(guide.store.getState().open?.end).not.toBeNull();
   expect(step()).toBe('reply');
+});
+
+test('the takeaway returns to the partition that the lesson opened with', () => {
+  const { playground, guide, step, readAtOpening, reachAll, predict } = opened();
+  start({ playground, guide }, { ...highWatermark, look: { partition: 'clicks-0' } }, RUN);
+  readAtOpening();
+  predict();
+  reachAll();
+  setUiState(playground.store, { chosenPartition: 'payments-0' });
+  while (step() !== 'remember') guide.next();
+  expect(playground.store.getState().uiState.chosenPartition).toBe('clicks-0');
 });
 
 test('stays at the prediction if the learner turns back before the run has started to play', () => {

@@ -20,6 +20,7 @@ import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { followScript, lessonRules, nextPauseUs, type ScriptGuide, stepBack, stepForward } from './follow-script.ts';
 import { openingLookOf } from '../../lessons/format/stage-look.ts';
 import { lookAt, lookFollower } from './follow-look.ts';
+import { pauseAtOutcome } from './pause-at-outcome.ts';
 import { showMoment } from './show-moment.ts';
 import { updateTimedUiState } from './timed-ui-state.ts';
 import { updateMarks, updateStage } from './update-stage.ts';
@@ -76,6 +77,10 @@ export function lessonGuide(playground: Playground): LessonGuide {
   };
   const turnTo = (to: OpenLesson): void => {
     change({ ...to, actedAt: undefined });
+    // The takeaway is about the lesson's own partition, wherever the last paragraph has led.
+    const partition = to.lesson.look?.partition;
+    if (to.steps[to.at]?.kind === 'remember' && partition !== undefined && lookAt(to, to.openedUs) === undefined)
+      setUiState(playground.store, { chosenPartition: partition });
     if (currentPhase(to) === 'after') void showMoment(playground, current);
   };
   const again = (): void => {
@@ -233,8 +238,9 @@ function followRun(playground: Playground, actions: GuideActions): void {
     }
     if (command !== null) void session.send(command);
     if (!isSolved) return;
+    if (open.lesson.prediction.replay === undefined) return void pauseAtOutcome(playground);
     session.pause();
-    if (open.lesson.prediction.replay !== undefined) void showMoment(playground, current);
+    void showMoment(playground, current);
   });
   // The headline narrates an action after the task too, in place of the paragraph's subject.
   playground.store.subscribe(({ lastEventBeforeCommand }, before) => {

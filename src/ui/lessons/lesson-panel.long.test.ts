@@ -8,6 +8,7 @@ import { highWatermark } from '../../lessons/course/first-steps/high-watermark.t
 import { twoGroups } from '../../lessons/course/first-steps/two-groups.ts';
 import { inMode } from '../../lessons/modes.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
+import { guideOf } from './guide.ts';
 import { controlsNamed, fieldOf, LivePage, openLesson, textsOf } from './live-page.test-support.tsx';
 
 const courseLesson = (id: string) => inMode(required(lessonOf(id), id), 'kraft');
@@ -23,6 +24,21 @@ test('a lesson is solved with the buttons of its task, and runs its command for 
   await pressKeys(document.body, 'PageDown', 'PageDown', 'PageDown', 'PageDown', 'PageDown');
   await page.click('Run');
   await page.untilText('.terminal-log', 'shipping');
+});
+
+test('a task that ends as a replica joins the ISR stops once the stage shows it there', async () => {
+  const page = await openLesson(courseLesson('three-replicas'));
+  await page.startTask();
+  await page.until(async () => {
+    // At full speed, one frame would cover the leader's wait for the controller's response.
+    if (textsOf('.goal-reached').length === 2 && textsOf('.isr-tab').join().includes('2 of 3'))
+      page.playground.session.setSpeed(0.5);
+    guideOf(page.playground).showMove();
+    await page.draw();
+    expect(textsOf('.lesson-verdict')).toHaveLength(1);
+  });
+  await page.untilControl('Play');
+  expect(textsOf('.isr-tab').join()).toContain('3 of 3');
 });
 
 test('Why? closes when the task is solved, because it covers the verdict', async () => {
