@@ -4,6 +4,8 @@ import { READING } from '../../format/openings.ts';
 import { conceptsBefore } from '../../format/concepts.ts';
 
 const WRITTEN = 'logEndOffset("orders-0") - opening(logEndOffset("orders-0"))';
+/** The plain log draws only committed records, so a text counts those. */
+const SHOWN = 'highWatermark("orders-0") - opening(highWatermark("orders-0"))';
 
 export const theCast: Lesson = {
   format: 1,
@@ -75,8 +77,8 @@ export const theCast: Lesson = {
         ko: '프로듀서가 기다려야 하므로 전송되지 않는다',
         holds: `${WRITTEN} < now()`,
         reply: {
-          en: `A producer knows nothing about consumers. It has written {${WRITTEN}} records since this lesson began.`,
-          ko: `프로듀서는 컨슈머가 있는지도 모릅니다. 이 레슨이 시작된 뒤로 레코드를 {${WRITTEN}}개 썼습니다.`,
+          en: `A producer knows nothing about consumers. It has written {${SHOWN}} records since this lesson began.`,
+          ko: `프로듀서는 컨슈머가 있는지도 모릅니다. 이 레슨이 시작된 뒤로 레코드를 {${SHOWN}}개 썼습니다.`,
           holds: `${WRITTEN} >= now()`,
           at: 'producer-1',
         },

@@ -115,7 +115,7 @@ export const actionsEn = {
     }),
   },
   effects: {
-    unflushed: (names: Names) => `${capitalized(machines(names))} lost the writes that were only in the page cache.`,
+    unflushed: (names: Names) => `${capitalized(machines(names))} lost writes that were only in the page cache.`,
     torn: 'A half-written page will be found by log recovery.',
     controller: (name: string) => `${capitalized(name)} took over as the controller.`,
     elected: (keys: Names) => `${partitionsWith(keys, 'has a new leader', 'have new leaders')}.`,
