@@ -11,7 +11,7 @@ import { createWhyRun } from '../../testing/why-run.ts';
 import { applyDelta } from '../apply-delta.ts';
 import { diffViews } from '../diff-view.ts';
 import { projectView } from '../cluster/project.ts';
-import { clusterHealthOf } from './cluster-health.ts';
+import { clusterHealthOf, type HealthStatus } from './cluster-health.ts';
 import { EMPTY_VIEW, type PartitionView, type ProcessView, type View, type ReplicaView } from '../view.ts';
 
 const VIEW = fixtureView('failover', 0);
@@ -125,6 +125,16 @@ describe('cluster health', () => {
       });
     },
   );
+
+  test('names an offline partition of an internal topic, unless a shown partition is unavailable too', () => {
+    const offsets = { ...ORDERS, topic: '__consumer_offsets', key: '__consumer_offsets-0', replicas: [3], isr: [3] };
+    const healthWith = (leader: number, view: View): HealthStatus =>
+      clusterHealthOf({ ...view, partitions: [...view.partitions, { ...offsets, leader }] }, null);
+    const followerDown = cluster({ down: { 3: 'stopped' }, partition: { isr: [1, 2] } });
+    expect(healthWith(-1, followerDown)).toMatchObject({ kind: 'leaderless', keys: [offsets.key] });
+    expect(healthWith(3, followerDown)).toMatchObject({ kind: 'underReplicated' });
+    expect(healthWith(-1, cluster({ down: { 1: 'killed' } }))).toMatchObject({ keys: ['orders-0', 'orders-1'] });
+  });
 
   test('ranks a lost quorum above too few in-sync replicas, and that above under-replication', () => {
     const alone = { partition: { isr: [1] } };

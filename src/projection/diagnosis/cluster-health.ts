@@ -34,7 +34,7 @@ export type HealthStatus =
   /** There are no partitions yet. */
   | { readonly kind: 'empty' };
 
-/** Summarises the diagnoses of the partitions that the stage shows, which omits internal topics unless one is in focus. */
+/** Summarises the diagnoses of the partitions that the stage shows. Other partitions count only while they are offline. */
 export function clusterHealthOf(view: View, focus: string | null): HealthStatus {
   return healthOf(conditionOf(view), focus);
 }
@@ -76,6 +76,10 @@ const healthOf = memoize((view: View, focus: string | null): HealthStatus => {
       ...first.status,
       keys: blocked.flatMap(({ key, signature }) => (signature === first.signature ? [key] : [])),
     };
+  // The stage does not show internal topics, but their outage stops groups or transactions. One is named, because a
+  // count would seem to be of the shown partitions.
+  const offline = view.partitions.find(({ topic, leader }) => topic.startsWith('__') && leader === -1);
+  if (offline !== undefined) return { kind: 'leaderless', keys: [offline.key], isDecidable };
   const under = ofKind('underReplicated');
   if (under.length > 0)
     return { kind: 'underReplicated', keys: keysOf(under), ...inSyncOf(under.map(({ partition }) => partition)) };
