@@ -104,3 +104,8 @@ export function isDown({ process }: Pick<BrokerOutline, 'process'>): boolean {
 export function isServing(process: ProcessView): boolean {
   return process === 'running' || process === 'stopping';
 }
+
+/** Returns whether a processor is in initTransactions(), which it calls before it polls or joins its group. */
+export function isInitializing({ process, processor }: ConsumerView): boolean {
+  return process === 'running' && processor?.step === 'starting' && processor.isTransactional;
+}

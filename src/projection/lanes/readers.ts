@@ -1,6 +1,6 @@
 import type { HostName, Offset } from '../../engine/kernel/units.ts';
 import type { GroupView } from '../groups-view.ts';
-import { consumerLagOf, isDown } from '../leading-replica.ts';
+import { consumerLagOf, isDown, isInitializing } from '../leading-replica.ts';
 import type { ConsumerView } from '../machines-view.ts';
 import type { GroupProcessingView } from '../processing-view.ts';
 import type { PartitionKey, ProcessView, View } from '../view.ts';
@@ -53,6 +53,7 @@ export type MemberStatus =
   | Exclude<ProcessView, 'running'>
   | 'reading'
   | 'idle'
+  | 'initializing'
   | 'joining'
   | 'rebalancing'
   | 'removed'
@@ -178,6 +179,7 @@ function statusOf(consumer: ConsumerView, group: GroupView | undefined): MemberS
   if (process !== 'running') return process;
   if (application.isPaused) return 'paused';
   if (positions.length > 0) return 'reading';
+  if (isInitializing(consumer)) return 'initializing';
   if (member === null) return 'starting';
   if (!isListed) return 'joining';
   const isAwaiting = group.members.some((one) => one.host === host && one.assignment.length > 0);

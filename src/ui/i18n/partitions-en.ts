@@ -141,6 +141,7 @@ export const partitionsEn = {
     statuses: {
       idle: 'Idle: no partition',
       starting: 'Starting…',
+      initializing: 'In initTransactions()…',
       joining: 'Joining the group…',
       rebalancing: 'Waiting for its assignment…',
       stopping: 'Shutting down…',
@@ -155,7 +156,7 @@ export const partitionsEn = {
     uncommitted: (range: string) => `Processed ${range.includes('–') ? 'offsets' : 'offset'} ${range}, no commit.`,
     uncommittedRecords: 'Did not commit all that it processed.',
     blocked: (partition: number, offset: number, attempts: number) =>
-      `Offset ${offset} of partition ${partition} failed ${attempts === 1 ? 'once' : `${attempts} times`}.`,
+      `Offset ${offset} of partition ${partition} failed ${attempts === 1 ? 'once' : `${attempts} times`} since this process started.`,
     processing: 'Processing',
     processed: 'Processed',
     waiting: (count: number) => `${count} more`,

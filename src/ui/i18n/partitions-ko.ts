@@ -138,6 +138,7 @@ export const partitionsKo: typeof partitionsEn = {
     statuses: {
       idle: '유휴: 파티션 없음',
       starting: '시작 중…',
+      initializing: 'initTransactions() 실행 중…',
       joining: '그룹에 참여하는 중…',
       rebalancing: '할당을 기다리는 중…',
       stopping: '종료 중…',
@@ -152,7 +153,7 @@ export const partitionsKo: typeof partitionsEn = {
     uncommitted: (range) => `오프셋 ${range} 처리 후 커밋하지 못했습니다.`,
     uncommittedRecords: '처리한 레코드를 다 커밋하지 못했습니다.',
     blocked: (partition, offset, attempts) =>
-      `파티션 ${partition}의 오프셋 ${offset} 처리에 ${attempts}번 실패했습니다.`,
+      `프로세스 시작 후 파티션 ${partition}의 오프셋 ${offset} 처리에 ${attempts}번 실패했습니다.`,
     processing: '처리 중',
     processed: '처리함',
     waiting: (count) => `${count}개 대기`,

@@ -44,6 +44,8 @@ export const clientActionsEn = {
     consumer: {
       closing: 'It finishes its work and closes its connections first.',
       expiring: (host: string) => `The coordinator removes ${host} from its group only when its session expires.`,
+      initializing: 'It first calls initTransactions(), which fences any older instance.',
+      finishing: 'It tries to finish the work that it had begun.',
       joining: (group: string) => `It has to join group ${group} and get its assignment.`,
       positioning: 'It looks up the offset at which to start reading.',
       stopped: (host: string, topic: string, group: string | null) => ({

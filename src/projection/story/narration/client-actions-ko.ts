@@ -42,6 +42,8 @@ export const clientActionsKo: typeof clientActionsEn = {
     consumer: {
       closing: '먼저 하던 일을 마치고 연결을 닫습니다.',
       expiring: (host) => koreanText`코디네이터는 세션이 만료된 뒤에야 ${host}(을)를 그룹에서 제거합니다.`,
+      initializing: '먼저 initTransactions()를 호출해 이전 인스턴스가 있으면 펜싱합니다.',
+      finishing: '하던 작업을 마저 끝내려고 합니다.',
       joining: (group) => `그룹 ${group}에 가입해 파티션을 할당받아야 합니다.`,
       positioning: '읽기 시작할 오프셋을 조회합니다.',
       stopped: (host, topic, group) => ({

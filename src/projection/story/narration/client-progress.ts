@@ -1,6 +1,6 @@
 import type { HostName } from '../../../engine/kernel/units.ts';
 import { obstacleToLeader } from '../../diagnosis/diagnose.ts';
-import { isDown } from '../../leading-replica.ts';
+import { isDown, isInitializing } from '../../leading-replica.ts';
 import { brokerById, isCut } from '../../lookup.ts';
 import type { ConsumerView, ProducerView } from '../../machines-view.ts';
 import type { PartitionKey, View } from '../../view.ts';
@@ -58,7 +58,7 @@ function producerProgress(action: AnyAction, producer: ProducerView, unharmed?: 
 
 function consumerProgress(action: AnyAction, consumer: ConsumerView, unharmed?: ReportText): Progress {
   const { view } = action;
-  const { host, topic, process, share, positions, member } = consumer;
+  const { host, topic, process, share, positions, member, processor } = consumer;
   const texts = action.strings.clients.consumer;
   const groupId = consumer.group ?? share?.spec.group ?? null;
   const group = [...view.groups, ...view.shareGroups].find((row) => row.groupId === groupId);
@@ -68,16 +68,18 @@ function consumerProgress(action: AnyAction, consumer: ConsumerView, unharmed?: 
   const isAway = isDown(consumer) || process === 'paused';
   if (!isAway && isClosing(action, host)) return waiting(texts.closing);
   if (isListed && (isAway || isCutFromCoordinator)) return waiting(texts.expiring(host));
-  if (isAway) return ended(texts.stopped(host, topic, groupId));
+  if (isAway || processor?.step === 'fenced') return ended(texts.stopped(host, topic, groupId));
   if (isCutFromCoordinator) return lasting(texts.withoutCoordinator(host));
   if (process === 'starting') return waiting(action.strings.clients.starting);
+  if (isInitializing(consumer)) return waiting(texts.initializing);
   const cut = partitionsCutFrom(view, consumer).filter((key) => positions.some((row) => row.key === key));
   if (cut.length > 0) return lasting(texts.cutOff(host, cut));
   // A consumer that its group has dropped counts itself a member until its next heartbeat is rejected.
   const memberId = share?.memberId ?? member?.memberId;
   const isMember = isListed && group.members.some((row) => row.memberId === memberId);
   const hasJoined = groupId === null || (isMember && (share !== undefined || member?.state === 'STABLE'));
-  if (!hasJoined) return waiting(texts.joining(groupId));
+  const isInBatch = (processor?.readValues.length ?? 0) > 0;
+  if (!hasJoined) return waiting(isInBatch ? texts.finishing : texts.joining(groupId));
   if (share === undefined && groupId !== null && positions.length === 0) return ended(texts.idle(host));
   if (eventSince(action, 'ConsumerFailed', host) === undefined && positions.some(({ position }) => position === null))
     return waiting(texts.positioning);

@@ -1,5 +1,5 @@
 import type { GroupMemberView, GroupView } from '../../groups-view.ts';
-import { isDown } from '../../leading-replica.ts';
+import { isDown, isInitializing } from '../../leading-replica.ts';
 import type { ConsumerView } from '../../machines-view.ts';
 import { partitionNumber } from '../../narration/format.ts';
 import { offsetResetIn } from '../../processing/incidents.ts';
@@ -88,7 +88,7 @@ function joining({ view, story, topics, strings }: ApplicationContext, consumer:
     const detail = group === null ? '' : strings.restartingDetail;
     return [{ ...wait, priority: 'summary', atUs: view.nowUs, headline: strings.restarting(host), detail }];
   }
-  return isSettled || hasJoined || later.includes('ProcessStopping')
+  return isSettled || hasJoined || isInitializing(consumer) || later.includes('ProcessStopping')
     ? []
     : [{ ...wait, atUs: started.atUs, headline: strings.joining(host, group), detail: strings.joiningDetail }];
 }

@@ -11,6 +11,7 @@ import type { StoryView } from '../story-view.ts';
 import { reportOn } from './narration.test-support.ts';
 import type { Report } from './report.ts';
 import { shareConsumerSpec } from '../../../scenario/format/building-blocks.ts';
+import { readersOf } from '../../lanes/readers.ts';
 import { topicSectionsOf } from '../../lanes/topic-sections.ts';
 
 const machine = 'consumer-1';
@@ -157,6 +158,37 @@ test('reports an open transaction and a fenced processor, whose aborted work is 
   run.playToEvent('RecordsConsumed', { client: machine });
   const [output, input] = run.view().processing.map(({ partitions }) => partitions[0]);
   expect(input).toMatchObject({ processedCount: output?.processedCount, repeatedCount: 0, skippedCount: 0 });
+});
+
+test('a processor is not reported as joining while it is in initTransactions(), or commits as a zombie', () => {
+  const config = {
+    topic: 'orders',
+    outputTopic: 'orders',
+    group: 'invoicing',
+    consumerConfigs: { 'session.timeout.ms': '6000' },
+    producerConfigs: { 'transactional.id': 't' },
+  };
+  const run = start({}, { processors: [{ name: 'old', config }] });
+  const report = (host: string): Report => reportOn(run.view(), { subjects: [{ kind: 'machine', host }] });
+  run.playToEvent('ProcessorStepChanged', { step: 'committing' });
+  run.issue({ type: 'pauseProcess', machine: 'old' });
+  run.playTo(run.world.nowUs / 1000 + 1000);
+  run.issue({ type: 'addProcessor', name: 'new', config });
+  run.playToEvent('ProcessorStepChanged', { client: 'new' });
+  run.playTo(run.world.nowUs / 1000 + 10);
+  expect(readersOf(run.view(), 'orders').flatMap(({ members }) => members)).toContainEqual(
+    expect.objectContaining({ host: 'new', status: 'initializing' }),
+  );
+  expect(report('new').detail).toContain('initTransactions()');
+  run.playToEvent('TransactionCommitted', { client: 'new' });
+  run.issue({ type: 'resumeProcess', machine: 'old' });
+  run.playTo(run.world.nowUs / 1000 + 10);
+  expect(report('old').detail).toContain('tries to finish');
+  run.playToEvent('ProcessorStepChanged', { step: 'fenced' });
+  for (const waitMs of [10, 60_000]) {
+    run.playTo(run.world.nowUs / 1000 + waitMs);
+    expect(Object.values(report('old')).join()).not.toContain('join');
+  }
 });
 
 test('of two share groups, one is open and a failed delivery names its group', () => {

@@ -9,6 +9,7 @@ import type { ConsumerView } from '../../../projection/machines-view.ts';
 import {
   consumerLagOf,
   isDown,
+  isInitializing,
   leadingReplica,
   nextOffsetsOf,
   replicaRows,
@@ -101,7 +102,7 @@ function Lag({ consumer, partition }: { readonly consumer: ConsumerView; readonl
   const isRunning = consumerStateOf(consumer) === 'running';
   if (next === null) {
     const waiting =
-      consumer.member !== null && consumer.member.state !== 'STABLE'
+      consumer.member !== null && consumer.member.state !== 'STABLE' && !isInitializing(consumer)
         ? simple.joining
         : simple.notReading(partition.key);
     return <p className="lag note">{isRunning ? waiting : simple.consumerIs(stateText(consumer, stage))}</p>;
