@@ -139,7 +139,7 @@ export const growing: Lesson = {
       holds: `${NOW_IN} != 0`,
       at: `orders-{${NOW_IN}}`,
       replay: {
-        until: 'latestAt("RecordsAppended topic=orders role=leader")',
+        until: 'firstAt("RecordsAppended topic=orders partition=1")',
         shows: `${NOW_IN} != 0 && logStartOffset("orders-0") == 0`,
       },
     },

@@ -171,8 +171,8 @@ export const newBroker: Lesson = {
       },
     },
     {
-      en: 'The cluster has acknowledged {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records since the lesson began, and no write has failed.',
-      ko: '레슨을 시작한 뒤로 클러스터는 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개를 받았고, 하나도 실패하지 않았습니다.',
+      en: 'The cluster has acknowledged {acknowledged("producer-1") - opening(acknowledged("producer-1"))} records since the lesson began, and no write has failed. A change of leader can delay writes, which then wait in the producer’s buffer.',
+      ko: '레슨을 시작한 뒤로 클러스터는 레코드 {acknowledged("producer-1") - opening(acknowledged("producer-1"))}개를 받았고, 하나도 실패하지 않았습니다. 리더가 바뀌면 쓰기가 늦어질 수 있으며, 그동안 레코드는 프로듀서의 버퍼에서 기다립니다.',
       holds: 'failed("producer-1") == 0',
       at: 'producer-1',
     },

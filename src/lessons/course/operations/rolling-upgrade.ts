@@ -172,8 +172,8 @@ export const rollingUpgrade: Lesson = {
       replay: { until: 'latestAt("ProcessExited")', shows: 'size(isr("orders-0")) == 2 && acceptsWrites("orders-0")' },
     },
     {
-      en: 'The producer automatically retried {count("ProduceRetried client=producer-1")} batches. The application saw no errors.',
-      ko: '프로듀서는 배치 {count("ProduceRetried client=producer-1")}개를 스스로 다시 보냈습니다. 애플리케이션에는 오류가 하나도 전해지지 않았습니다.',
+      en: 'Each change of leader can delay writes, which then wait in the producer’s buffer. The producer automatically retried {count("ProduceRetried client=producer-1")} batches, and the application saw no errors.',
+      ko: '리더가 바뀔 때마다 쓰기가 늦어질 수 있으며, 그동안 레코드는 프로듀서의 버퍼에서 기다립니다. 프로듀서는 배치 {count("ProduceRetried client=producer-1")}개를 스스로 다시 보냈습니다. 애플리케이션에는 오류가 하나도 전해지지 않았습니다.',
       holds: 'failed("producer-1") == 0',
       at: 'producer-1',
     },

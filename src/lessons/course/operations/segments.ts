@@ -61,8 +61,8 @@ export const segments: Lesson = {
         ko: '같은 세그먼트의 가장 오래된 레코드를 덮어쓴다',
         holds: 'logStartOffset("orders-0") > 0',
         reply: {
-          en: 'Kafka only appends to the end of a log. Offset 0 is still there, with the value {value("orders-0", 0)}.',
-          ko: '카프카는 언제나 끝에만 씁니다. 오프셋 0은 값 {value("orders-0", 0)}(과)와 함께 그대로 있습니다.',
+          en: 'Kafka only appends to the end of a log. The record at offset 0 is still there.',
+          ko: '카프카는 언제나 끝에만 씁니다. 오프셋 0의 레코드는 그대로 있습니다.',
           holds: 'logStartOffset("orders-0") == 0',
           at: 'record:orders-0#0',
         },
