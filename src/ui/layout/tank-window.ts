@@ -128,7 +128,8 @@ export function replicaWindow(
   const base = Math.min(shared.base, Math.max(logStartOffset, surface - wetRows));
   const countLevel = base + rows - 1;
   if (logEndOffset <= countLevel) return { base, rows, fold: null };
-  const newestRows = countLevel - surface > 1 ? 1 : 0;
+  // The first extra record shows where the log diverges, so it gets a row before the newest one does.
+  const newestRows = countLevel - surface > 2 ? 1 : 0;
   return { base, rows, fold: { first: countLevel - 1 - newestRows, end: logEndOffset - newestRows } };
 }
 
