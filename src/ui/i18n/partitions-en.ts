@@ -28,8 +28,9 @@ export const partitionsEn = {
   remove: 'Remove a partition',
   cannotRemove:
     'Kafka cannot remove a partition: its records would have to be deleted, or be merged into other partitions with new offsets and in another order. Copy them to a new topic with fewer partitions instead.',
-  staleMetadata: (count: number, seconds: number) =>
-    `Knows of ${pluralize(count, 'partition')}. ${seconds === 0 ? 'Fetching metadata…' : `Refreshes its metadata in ${seconds}\u00A0s.`}`,
+  staleMetadata: (count: number) => `Knows of ${pluralize(count, 'partition')}.`,
+  metadataRefresh: (seconds: number): string =>
+    seconds === 0 ? 'Fetching metadata…' : `Refreshes its metadata in ${seconds}\u00A0s.`,
   producer: {
     acks: {
       all: 'acks=all: wait for every in-sync replica',

@@ -27,8 +27,8 @@ export const partitionsKo: typeof partitionsEn = {
   remove: '파티션 제거',
   cannotRemove:
     '카프카는 파티션을 제거할 수 없습니다. 레코드를 삭제하거나, 오프셋과 순서를 바꿔 다른 파티션에 합쳐야 하기 때문입니다. 대신 파티션이 더 적은 새 토픽으로 레코드를 복사하세요.',
-  staleMetadata: (count, seconds) =>
-    `파티션을 ${count}개로 알고 있습니다. ${seconds === 0 ? '메타데이터 요청 중…' : `${seconds}초 뒤 메타데이터를 갱신합니다.`}`,
+  staleMetadata: (count) => `파티션을 ${count}개로 알고 있습니다.`,
+  metadataRefresh: (seconds) => (seconds === 0 ? '메타데이터 요청 중…' : `${seconds}초 뒤 메타데이터를 갱신합니다.`),
   producer: {
     acks: {
       all: 'acks=all: 동기화된 모든 복제본을 기다림',

@@ -47,6 +47,7 @@ interface Opening {
   readonly address?: OpenedAddress;
   readonly preferences?: Preferences;
   readonly isEmbed?: boolean;
+  readonly stageHeight?: number;
 }
 
 /** The whole page on the real runtime, whose Workers run in this thread. Time passes only while a test waits. */
@@ -60,10 +61,15 @@ export class LivePage {
   private frameCount = 0;
   private lastHandle = 0;
 
-  constructor({ address, preferences = { language: 'en', theme: 'dark' }, isEmbed = false }: Opening = {}) {
+  constructor({
+    address,
+    preferences = { language: 'en', theme: 'dark' },
+    isEmbed = false,
+    stageHeight = 640,
+  }: Opening = {}) {
     Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: false });
     Object.defineProperty(HTMLElement.prototype, 'clientWidth', { configurable: true, get: () => 1020 });
-    Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => 640 });
+    Object.defineProperty(HTMLElement.prototype, 'clientHeight', { configurable: true, get: () => stageHeight });
     vi.stubGlobal('Worker', InThreadWorker);
     this.playground = startInMemory(preferences, {
       link: address?.link ?? null,
@@ -239,8 +245,8 @@ export async function openLink(address = ''): Promise<LivePage> {
   return page;
 }
 
-export async function openLesson(lesson: Lesson): Promise<LivePage> {
-  const page = new LivePage();
+export async function openLesson(lesson: Lesson, opening?: Opening): Promise<LivePage> {
+  const page = new LivePage(opening);
   await startLesson(page.playground, lesson);
   await page.untilRunning();
   return page;

@@ -70,7 +70,10 @@ export const MemberCard = memo(function MemberCard({ member, topic, showsReads, 
         </p>
       ))}
       {stale === undefined || process !== 'running' ? null : (
-        <p className="note stale">{partitions.staleMetadata(stale.partitionCount, stale.secondsLeft)}</p>
+        <p className="note stale">
+          {partitions.staleMetadata(stale.partitionCount)}
+          {isCompact ? null : ` ${partitions.metadataRefresh(stale.secondsLeft)}`}
+        </p>
       )}
       {processor === undefined && showsReads ? <Reads host={host} /> : null}
     </section>

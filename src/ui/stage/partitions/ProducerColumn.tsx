@@ -77,7 +77,7 @@ function ProducerNotes({ topic }: { readonly topic: string }) {
         </p>
       )}
       {stale === undefined ? null : (
-        <p className="note stale">{partitions.staleMetadata(stale.partitionCount, stale.secondsLeft)}</p>
+        <p className="note stale">{`${partitions.staleMetadata(stale.partitionCount)} ${partitions.metadataRefresh(stale.secondsLeft)}`}</p>
       )}
       {losesAcknowledgment ? <p className="note bad">{producer.willLoseAcknowledgment}</p> : null}
     </>
