@@ -101,19 +101,19 @@ export const loadNewBroker: Lesson = {
         },
       },
       {
-        en: 'Broker 1, and the throughput falls',
-        ko: '브로커 1이며 처리량은 줄어든다',
+        en: 'Broker 1, and the throughput falls a little',
+        ko: '브로커 1이며 처리량은 조금 줄어든다',
         holds: `${LEADER_IS_FULL} && ${RATE_THEN} < ${RATE_BEFORE}`,
         reply: {
-          en: `Correct. The mean throughput fell from {${RATE_BEFORE}} to {${RATE_THEN}} records per second.`,
-          ko: `맞습니다. 처리량이 초당 레코드 평균 {${RATE_BEFORE}}개에서 {${RATE_THEN}}개로 줄었습니다.`,
+          en: `Correct. The chart’s figure varies from second to second, but its mean fell from {${RATE_BEFORE}} before the move to {${RATE_THEN}} during it.`,
+          ko: `맞습니다. 차트의 수치는 매초 오르내리지만, 평균은 이동 전 {${RATE_BEFORE}}개에서 이동 중 {${RATE_THEN}}개로 줄었습니다.`,
           holds: `${RATE_THEN} < ${RATE_BEFORE}`,
           at: 'gauge:networkOut@b1',
         },
       },
       {
-        en: 'Broker 1, but the throughput rises',
-        ko: '브로커 1이지만 처리량은 늘어난다',
+        en: 'Broker 1, but the throughput rises a little',
+        ko: '브로커 1이지만 처리량은 조금 늘어난다',
         holds: `${LEADER_IS_FULL} && ${RATE_THEN} >= ${RATE_BEFORE}`,
         reply: {
           en: `Broker 4 takes no work over until it has caught up. Meanwhile the mean throughput fell from {${RATE_BEFORE}} to {${RATE_THEN}} records per second.`,
@@ -183,8 +183,8 @@ export const loadNewBroker: Lesson = {
   ],
   explanation: [
     {
-      en: `A new replica is one more follower of the leader. The move took {${inKb(MOVE_SHARE)}} kB/s of broker 1’s network out, which clients and the other followers then lacked.`,
-      ko: `새 복제본은 리더의 팔로워가 하나 더 느는 것입니다. 이동이 브로커 1의 네트워크 송신 중 {${inKb(MOVE_SHARE)}} kB/s를 차지해, 그만큼 클라이언트와 다른 팔로워의 몫이 줄었습니다.`,
+      en: `A new replica is one more follower of the leader. The move took {${inKb(MOVE_SHARE)}} kB/s of broker 1’s network out, which clients and the other followers then lacked. The chart varies, so compare its means: {${RATE_BEFORE}} records per second before the move, and {${RATE_THEN}} during it.`,
+      ko: `새 복제본은 리더의 팔로워가 하나 더 느는 것입니다. 이동이 브로커 1의 네트워크 송신 중 {${inKb(MOVE_SHARE)}} kB/s를 차지해, 그만큼 클라이언트와 다른 팔로워의 몫이 줄었습니다. 차트는 오르내리므로 평균을 비교하세요. 이동 전에는 초당 레코드 {${RATE_BEFORE}}개, 이동 중에는 {${RATE_THEN}}개였습니다.`,
       holds: `${MOVE_SHARE} > 0`,
       at: 'gauge:networkOut@b1',
       replay: WHILE_MOVING,

@@ -47,7 +47,7 @@ export const situationEn = {
   notifying: 'The partition is unavailable until the controller’s decision reaches that broker.',
   allDown: 'All brokers are down.',
   allCrashed:
-    'A crashed broker may have lost records, so the controller first hears from each one that was in sync, then elects the last leader.',
+    'A crashed broker may have lost records, so the controller waits for each one that was in sync. Then it elects the last leader.',
   delayedController:
     'Network delays can make the controller’s writes to ZooKeeper time out, so an election may never finish.',
   noneEligible: 'No replica is known to have every committed record, so only an unclean election can give it a leader.',
