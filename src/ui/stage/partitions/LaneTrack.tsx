@@ -240,7 +240,7 @@ function ProgressMarks({
       const number = i === 0 && texts[1] === joined ? '' : mark.number;
       return { ...mark, text, number, width: measure(text, { size: 12 }) + measure(number, LABEL) };
     });
-  // A label always stands beside its own mark, so it loses its words before it moves away. The reader's name goes last.
+  // A label must stay beside its mark, so it is shortened instead of moved. The reader's name is dropped last.
   const choices = [
     [],
     ...(first?.offset === second?.offset ? [['', joined]] : []),
