@@ -114,6 +114,13 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
         .some((offset) => lostFiles.includes(`${topic}-${partition}/${String(offset).padStart(20, '0')}.log`)),
     );
   },
+  'power-cut-repeats-a-producer-epoch'(run) {
+    run.next('PoweredOff');
+    const { producerId, producerEpoch } = required(run.earlier('TransactionBegun').at(-1), 'an open transaction');
+    run.next('TransactionBegun', { producerId, producerEpoch });
+    run.next('TransactionOffsetsSent');
+    expect(run.next('TransactionStateChanged', { state: 'PrepareCommit' }).partitions).toEqual(['orders-0']);
+  },
   'restarted-zookeeper-leader-sends-old-snapshot'(run) {
     run.next('PoweredOn', { host: 'zk1' });
     run.next('ZooKeeperFollowing', { server: 2, leader: 1 });

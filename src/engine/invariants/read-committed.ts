@@ -4,6 +4,7 @@ import { partitionKey, type CheckerState, type Invariant } from './invariant.ts'
 import { firstWithin, type ShadowBatch } from './shadow-logs.ts';
 import { newTransactionOffsets, checkTransactionOffsets } from './transaction-offsets.ts';
 import { newAtomicityState, checkAtomicity } from './transaction-atomicity.ts';
+import { exempt } from './exemptions.ts';
 import { exemptCleaned } from './cleaned-below.ts';
 
 /**
@@ -47,7 +48,9 @@ export function readCommitted(): Invariant {
       const torn = checkAtomicity(atomicity, record, checkerState);
       const uncounted = checkTransactionOffsets(offsets, event, checkerState);
       if (torn !== null) checkerState.violations.push({ invariant: 'read-committed', at: record.id, detail: torn });
-      if (uncounted !== null)
+      // A coordinator that has lost records may abort what was committed, or hand out an epoch again. A partition where
+      // that epoch has an open transaction is not added to the new one, and gets no marker (UnifiedLog.hasOngoingTransaction).
+      if (uncounted !== null && !exempt(checkerState, { 'lost-commits': atomicity.hasLostDecisions }))
         checkerState.violations.push({ invariant: 'read-committed', at: record.id, detail: uncounted });
       if (event.type === 'BrokerStarting') recordStart(endAtStart, event.brokerId, checkerState);
       if (event.type !== 'RecordsConsumed' || event.isolation !== 'read_committed') return;

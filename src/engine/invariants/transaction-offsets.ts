@@ -1,5 +1,4 @@
 import type { TraceRecord } from '../machine/contract.ts';
-import { exemptShortLeader } from './client-view.ts';
 import { losesGroups } from './groups-outlive-coordinators.ts';
 import { partitionKey, type CheckerState } from './invariant.ts';
 
@@ -54,16 +53,8 @@ export function checkTransactionOffsets(
   if (event.type === 'TransactionCommitted')
     for (const sent of offsets.sent) if (sent.client === event.client) sent.isCommitted = true;
   if (event.type === 'TransactionStateChanged') return onStateChanged(offsets, event);
-  const isLost = losesGroups(checkerState, event) || losesDecisions(checkerState, event);
-  offsets.sent = isLost ? [] : offsets.sent.filter((sent) => !settles(event, sent));
+  offsets.sent = losesGroups(checkerState, event) ? [] : offsets.sent.filter((sent) => !settles(event, sent));
   return null;
-}
-
-/** Returns whether a new transaction coordinator lacks committed records. It may abort what its predecessor committed. */
-function losesDecisions(checkerState: CheckerState, event: Event): boolean {
-  return (
-    event.type === 'BecameLeader' && event.topic === '__transaction_state' && exemptShortLeader(checkerState, event)
-  );
 }
 
 function onStateChanged(
