@@ -121,6 +121,15 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
     run.next('TransactionOffsetsSent');
     expect(run.next('TransactionStateChanged', { state: 'PrepareCommit' }).partitions).toEqual(['orders-0']);
   },
+  'restarted-coordinator-skips-offline-partition'(run) {
+    const invoices = { topic: 'invoices', partition: 0 } as const;
+    run.next('LeaderElected', { ...invoices, leader: -1 });
+    const appendCount = run.earlier('RecordsAppended', invoices).length;
+    run.next('ControllerElected', { brokerId: 3 });
+    run.next('TransactionStateChanged', { brokerId: 2, state: 'CompleteCommit' });
+    expect(run.earlier('RecordsAppended', invoices)).toHaveLength(appendCount);
+    run.until(() => run.player.checker.checkerState.exemptions.has('skipped-marker'));
+  },
   'restarted-zookeeper-leader-sends-old-snapshot'(run) {
     run.next('PoweredOn', { host: 'zk1' });
     run.next('ZooKeeperFollowing', { server: 2, leader: 1 });

@@ -24,7 +24,6 @@ export function readCommitted(): Invariant {
     events: [
       'GroupDeleted',
       'OffsetsRemoved',
-      'LeaderElected',
       'BecameLeader',
       'ProcessStarting',
       'BrokerStarting',

@@ -107,12 +107,11 @@ export function checkAtomicity(
       return onEnded(atomicity, event, 'COMMIT', checkerState);
     case 'TransactionAborted':
       return onEnded(atomicity, event, 'ABORT', checkerState);
-    case 'LeaderElected':
-      if (event.leader < 0 && maySkipMarker(atomicity, partitionKey(event), record, checkerState))
-        atomicity.skipped.add(partitionKey(event));
-      return null;
     case 'BecameLeader':
-      if (event.topic === '__transaction_state') onNewCoordinator(atomicity, event, checkerState);
+      if (event.topic !== '__transaction_state') return null;
+      if (maySkipMarkers(atomicity, record, checkerState))
+        for (const key of awaitingMarkers(atomicity)) atomicity.skipped.add(key);
+      onNewCoordinator(atomicity, event, checkerState);
       return null;
     case 'RecordsAppended':
       if (event.role === 'leader' && event.producer !== null && event.producer.marker !== null)
@@ -128,21 +127,16 @@ export function checkAtomicity(
 }
 
 /**
- * Returns whether a partition that awaits a marker is taken offline by a ZooKeeper-mode controller that has just started
- * and is also a transaction coordinator. Its metadata has lacked the partition until now, so it has skipped it as deleted
- * (TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue).
+ * Returns whether a new coordinator's metadata may still lack partitions, which it then skips as deleted
+ * (TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue). That needs a broker that has just started: a new
+ * ZooKeeper-mode controller sends it the offline partitions only after the others.
  */
-function maySkipMarker(
-  { unended, startedUs }: AtomicityState,
-  key: string,
-  { host, id }: TraceRecord,
-  checkerState: CheckerState,
-): boolean {
-  if (checkerState.isKRaft || (unended.get(key)?.length ?? 0) === 0) return false;
-  if (id.atUs > (startedUs.get(host) ?? 0) + JUST_STARTED_US) return false;
-  return [...checkerState.states.partitions].some(
-    ([name, { leader }]) => name.startsWith('__transaction_state') && leader === checkerState.brokerOfHost.get(host),
-  );
+function maySkipMarkers({ startedUs }: AtomicityState, { host, id }: TraceRecord, { isKRaft }: CheckerState): boolean {
+  return !isKRaft && id.atUs <= (startedUs.get(host) ?? 0) + JUST_STARTED_US;
+}
+
+function awaitingMarkers({ unended }: AtomicityState): string[] {
+  return [...unended].filter(([, shares]) => shares.length > 0).map(([key]) => key);
 }
 
 /**
@@ -157,7 +151,7 @@ function onNewCoordinator(
   if (exemptShortLeader(checkerState, event)) atomicity.hasLostDecisions = true;
   if (event.leaderEpoch < (checkerState.isr.get(partitionKey(event))?.leaderEpoch ?? 0)) return;
   if (event.logEndOffset < (atomicity.loadedEnds.get(event.partition) ?? 0))
-    for (const [key, shares] of atomicity.unended) if (shares.length > 0) atomicity.forgotten.add(key);
+    for (const key of awaitingMarkers(atomicity)) atomicity.forgotten.add(key);
   atomicity.loadedEnds.set(event.partition, event.logEndOffset);
 }
 
