@@ -258,6 +258,19 @@ describe('a segment rolls', () => {
     expect([recoveryPoints, log.pendingFlushes]).toEqual([[0, 0, 1], []]);
   });
 
+  test.each<Record<string, string>>([{}, { 'flush.messages': '1' }])(
+    'with no more work while earlier flushes are pending, with %j',
+    (configs) => {
+      const disk = newTestDisk();
+      let log = newTestLog(disk, { 'segment.bytes': String(testBatch().length), ...configs });
+      const flushCounts = Array.from({ length: 6 }, () => {
+        log = appendTestBatch(log, {}, disk).log;
+        return perform(disk).filter((effect) => effect.type === 'flush' && effect.operation !== 0).length;
+      });
+      expect(flushCounts.slice(1)).toEqual([3, 3, 3, 3, 3]);
+    },
+  );
+
   test('without advancing the recovery point if the flush fails', () => {
     const disk = newTestDisk();
     let log = flushLog(appendTestBatch(newTestLog(disk), {}, disk).log, disk.scope, 'scheduler');

@@ -22,15 +22,16 @@ export function flushLog(log: LogState, scope: LogScope, by: PendingFlush['by'])
 }
 
 /**
- * Flushes the segments from the recovery point up to `offset`, unless that is already requested. The recovery point
- * becomes `offset` on completion. An append waits for the flush that it causes. A flush caused by a roll does not count for
- * `flush.messages`.
+ * Flushes the segments up to `offset` that no earlier flush covers: in Kafka, the earlier one has ended before this one
+ * reads the recovery point. That becomes `offset` on completion. An append waits for the flush that it causes. A flush
+ * caused by a roll does not count for `flush.messages`.
  */
 export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: PendingFlush['by']): LogState {
-  if (offset <= requestedRecoveryPoint(log)) return log;
+  const fromOffset = requestedRecoveryPoint(log);
+  if (offset <= fromOffset) return log;
   const operation = log.logId * OPERATIONS_PER_LOG + log.nextOperation;
   let filesLeft = 0;
-  for (let i = Math.max(0, floorSegmentIndex(log, log.recoveryPoint)); i < segmentCount(log); i++) {
+  for (let i = Math.max(0, floorSegmentIndex(log, fromOffset)); i < segmentCount(log); i++) {
     const segment = segmentAt(log, i);
     if (segment === undefined || segment.baseOffset >= offset) break;
     filesLeft += flushSegment(segment, by === 'append' ? { operation, isBlocking: true } : { operation }, scope);
