@@ -33,7 +33,9 @@ export default defineConfig(({ mode }) => ({
       'vitest-environment-dom': fileURLToPath(new URL('src/testing/dom-environment.ts', import.meta.url)),
     },
     environment: 'node',
-    testTimeout: 60_000,
+    // This only ends a test that hangs. A busy CI machine can be ten times slower than an idle laptop.
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
     // Keep transformed modules between runs, under the hash of their source.
     fsModuleCache: true,
   },

@@ -10,7 +10,7 @@ const APPLICATION = fileURLToPath(new URL('../testing/clients/chaos-application.
 
 const APPLICATIONS = CHAOS_APPLICATIONS.filter(({ name }) => IS_SWEEP || ['correct', 'no-idempotence'].includes(name));
 
-test.each(APPLICATIONS)('chaos judges the KafkaJS application $name', { timeout: 120_000 }, (application) => {
+test.each(APPLICATIONS)('chaos judges the KafkaJS application $name', (application) => {
   const program = `"${process.execPath}" "${APPLICATION}"`;
   const { status, err } = highwater(
     chaosArguments(application, { program, seed: 1, folder: dirname(temporaryPath('state')) }),

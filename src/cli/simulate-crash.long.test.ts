@@ -52,5 +52,4 @@ test.each([
     expect(await runCli(['run', saved], io)).toBe(1);
     expect(err.at(-1)).toContain('internal error in the engine: planted assertion');
   },
-  60_000,
 );

@@ -80,7 +80,7 @@ test('the text and the JSON name the topics that were and were not searched', as
     outcome: 'inconclusive',
     topics: { searched: ['a'], withDefaultProducer: ['a'], similar: ['b'], unacknowledged: ['keyed'] },
   });
-}, 60_000);
+});
 
 test('the report prints the arguments of every command, and does not call a longer schedule shrunk', async () => {
   const scenario = scenarioWith(
@@ -90,7 +90,7 @@ test('the report prints the arguments of every command, and does not call a long
   const { out } = await run('simulate', file('moved.json', scenario), '--faults', 'power', ...ONE_PROCESS);
   expect(out).toContain('alterPartitionReassignments({"topic":"a","partition":0,"replicas":[2]})');
   expect(out).toMatch(/^\d commands:$/m);
-}, 60_000);
+});
 
 test('without a violation it counts the schedules and says that they prove nothing', async () => {
   const { status, out } = await run('simulate', 'default-cluster', '--seeds', '1..3', ...ONE_PROCESS);

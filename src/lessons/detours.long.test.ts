@@ -16,5 +16,4 @@ test.each(LESSONS.flatMap((lesson) => SEEDS.map((seed) => [lesson.id, seed, less
   (_, seed, lesson) => {
     expect(playWithDetours(inMode(lesson, seed % 2 === 1 ? 'kraft' : 'zookeeper'), seed)).toEqual([]);
   },
-  300_000,
 );

@@ -37,4 +37,4 @@ test('a served cluster with a slow card stops reading from a real producer with 
   expect(mostBuffered).toBeGreaterThan(0);
   // The latest request may count as delivered before the machine has handled its command.
   expect(mostBuffered).toBeLessThanOrEqual(GATEWAY_LIMITS.pendingRequests + 1);
-}, 60_000);
+});

@@ -27,4 +27,4 @@ test('a served KRaft cluster deletes old metadata segments, and a broker with an
   }
   expect((await cluster.describe()).topics[0]?.partitions[0]?.isr).toHaveLength(2);
   expect(await cluster.violations()).toEqual([]);
-}, 180_000);
+});

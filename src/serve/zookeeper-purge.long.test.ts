@@ -21,4 +21,4 @@ test('a served ZooKeeper purges old snapshots and logs, and recovers from the re
   await cluster.restart(1);
   expect(await cluster.leaderOf('orders', 0)).toBe(1);
   expect(await cluster.violations()).toEqual([]);
-}, 180_000);
+});

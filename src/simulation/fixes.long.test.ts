@@ -53,15 +53,11 @@ test.each<[string, Scenario, Guarantee, readonly string[]]>([
     'no-duplicates',
     ['producer: enable.idempotence=false -> true', 'producer: acks=1 -> all'],
   ],
-])(
-  'suggests the change that prevents the violation caused by %s',
-  (_, scenario, guarantee, expected) => {
-    const fix = suggestFix(counterexampleOf(scenario, guarantee));
-    expect(fix?.changes.map(describeChange)).toEqual(expected);
-    expect(fix !== null && passed(playScenario(fix.scenario))).toBe(true);
-  },
-  120_000,
-);
+])('suggests the change that prevents the violation caused by %s', (_, scenario, guarantee, expected) => {
+  const fix = suggestFix(counterexampleOf(scenario, guarantee));
+  expect(fix?.changes.map(describeChange)).toEqual(expected);
+  expect(fix !== null && passed(playScenario(fix.scenario))).toBe(true);
+});
 
 test('suggests more replicas for a single replica that loses power', () => {
   const fix = suggestFix(
@@ -71,7 +67,7 @@ test('suggests more replicas for a single replica that loses power', () => {
     'topic orders: replication.factor=1 -> 3 (first add 2 brokers)',
     'topic orders: min.insync.replicas=1 -> 2',
   ]);
-}, 120_000);
+});
 
 test('blames the settings that the user changed to, not those before the change', () => {
   const command: Command = { type: 'alterProducer', client: 'producer-1', configs: { acks: 'all' } };
@@ -79,7 +75,7 @@ test('blames the settings that the user changed to, not those before the change'
   const counterexample = counterexampleOf(scenario, 'no-loss', ['cut', 'power']);
   expect(counterexample.scenario.commands.map((one) => one.command)).toContainEqual(command);
   expect(suggestFix(counterexample)?.changes.map(({ name }) => name)).not.toContain('acks');
-}, 120_000);
+});
 
 test('does not suggest a change that only stops all writes', () => {
   const { cluster, commands, untilMs } = acks1LosesData;
@@ -104,7 +100,7 @@ test('does not suggest a change that only stops all writes', () => {
     command: { type: 'slowLink', from: 'producer-1', to, latencyMs: 300, lossPercent: 100 },
   }));
   expect(fixWith(unreachable)).toBeNull();
-}, 120_000);
+});
 
 test('a change overrides the commands that set the same config', () => {
   const base = settings({});

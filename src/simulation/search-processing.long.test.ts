@@ -71,17 +71,13 @@ describe.each(REPEATED_MODES)('a search for a processing guarantee in %s mode', 
       { outcome: 'skipped', output: { topic: 'invoices' } },
       'group billing: acks=1 -> all',
     ],
-  ])(
-    'finds %s',
-    (_, scenario, guarantee, fault, violation, fix) => {
-      const found = firstCounterexample({ scenario, guarantees: [guarantee], faults: [fault] }, 100);
-      const shrunk = smallest(shrink(required(found, 'a counterexample')));
-      expect(shrunk).toMatchObject({ violation, engineBug: null });
-      expect(playScenario(shrunk.scenario).claims.map(({ verdict }) => verdict?.holds)).toEqual([false]);
-      expect(suggestFix(shrunk)?.changes.map(describeChange).join()).toBe(fix);
-    },
-    120_000,
-  );
+  ])('finds %s', (_, scenario, guarantee, fault, violation, fix) => {
+    const found = firstCounterexample({ scenario, guarantees: [guarantee], faults: [fault] }, 100);
+    const shrunk = smallest(shrink(required(found, 'a counterexample')));
+    expect(shrunk).toMatchObject({ violation, engineBug: null });
+    expect(playScenario(shrunk.scenario).claims.map(({ verdict }) => verdict?.holds)).toEqual([false]);
+    expect(suggestFix(shrunk)?.changes.map(describeChange).join()).toBe(fix);
+  });
 
   test('finds no skip with plain processors and an auto-committing consumer', () => {
     expect(
@@ -90,7 +86,7 @@ describe.each(REPEATED_MODES)('a search for a processing guarantee in %s mode', 
         seedCount({ ci: 4, sweep: 15 }),
       ),
     ).toBeNull();
-  }, 120_000);
+  });
 
   test('finds no duplicate in the committed output of transactional processors, although the log has some', () => {
     const scenario = processors({ 'transactional.id': 'a' }, { 'transactional.id': 'b' });
@@ -104,7 +100,7 @@ describe.each(REPEATED_MODES)('a search for a processing guarantee in %s mode', 
       abortedCount += values.length - new Set(values).size;
     }
     expect(abortedCount).toBeGreaterThan(0);
-  }, 120_000);
+  });
 
   test('rejects a cluster without a group', () => {
     expect(() => prepareSearch({ scenario: cluster({}), guarantees: [EXACTLY_ONCE], faults: ['client'] })).toThrow(

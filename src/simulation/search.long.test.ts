@@ -77,23 +77,19 @@ test.each<[string, Scenario]>([
       { type: 'updateFeatures', levels: { 'eligible.leader.replicas.version': 0 }, downgrade: 'safe' },
     ]),
   ],
-])(
-  'shrinking keeps %s',
-  (_, scenario) => {
-    // Cutting the power of the whole cluster loses records with any settings, so the violation needs no set-up command.
-    const powerCut = { atMs: 41_000, command: { type: 'siteReload', flushSequences: {} } } as const;
-    const failing: Scenario = {
-      ...scenario,
-      commands: [...scenario.commands, powerCut],
-      claims: [{ type: 'guaranteeHolds', atMs: 100_000, guarantee: 'no-loss' }],
-      openMs: 40_000,
-      untilMs: 100_000,
-    };
-    const violation = violationIn(failing);
-    if (violation === null) throw new Error('expected a violation');
-    const found = { scenario: failing, violation, engineBug: null, firstStep: scenario.commands.length };
-    const typesOf = ({ commands }: Scenario): Command['type'][] => commands.map(({ command }) => command.type);
-    expect(typesOf(smallest(shrink(found)).scenario)).toEqual(expect.arrayContaining(typesOf(scenario)));
-  },
-  120_000,
-);
+])('shrinking keeps %s', (_, scenario) => {
+  // Cutting the power of the whole cluster loses records with any settings, so the violation needs no set-up command.
+  const powerCut = { atMs: 41_000, command: { type: 'siteReload', flushSequences: {} } } as const;
+  const failing: Scenario = {
+    ...scenario,
+    commands: [...scenario.commands, powerCut],
+    claims: [{ type: 'guaranteeHolds', atMs: 100_000, guarantee: 'no-loss' }],
+    openMs: 40_000,
+    untilMs: 100_000,
+  };
+  const violation = violationIn(failing);
+  if (violation === null) throw new Error('expected a violation');
+  const found = { scenario: failing, violation, engineBug: null, firstStep: scenario.commands.length };
+  const typesOf = ({ commands }: Scenario): Command['type'][] => commands.map(({ command }) => command.type);
+  expect(typesOf(smallest(shrink(found)).scenario)).toEqual(expect.arrayContaining(typesOf(scenario)));
+});

@@ -26,11 +26,11 @@ describe.each(inEachMode(paymentsTopic))('the closing lesson in $run.cluster.mod
 
   test('loses a payment with its initial settings', () => {
     expect(firstLoss(scenario, SAFE_SCHEDULES)).toMatchObject({ violation: { topic: 'payments' }, engineBug: null });
-  }, 60_000);
+  });
 
   test('loses none with the settings of its solution', () => {
     expect(firstLoss(solved, SAFE_SCHEDULES)).toBeNull();
-  }, 60_000);
+  });
 
   test('can lose a payment with those settings when all brokers lose power', () => {
     // Each disk keeps a random part of its unflushed data, so a single power cut may lose nothing.
@@ -44,5 +44,5 @@ describe.each(inEachMode(paymentsTopic))('the closing lesson in $run.cluster.mod
       return violationIn({ ...scenario, commands, claims })?.topic === 'payments';
     };
     expect(Array.from({ length: 10 }, (_, i) => 15_000 + 3000 * i).some(losesAfter)).toBe(true);
-  }, 60_000);
+  });
 });

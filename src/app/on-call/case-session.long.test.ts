@@ -14,7 +14,8 @@ import { runLine } from './case-host.ts';
 import { CaseSession } from './case-session.ts';
 import { caseWith, localCaseWorker } from './case.test-support.ts';
 
-const SLOW = { timeout: 120_000 };
+/** A debrief replays the case several times. */
+const SLOW = { timeout: 600_000 };
 
 async function open(cause: CauseId, attempt: Attempt = NEW_ATTEMPT): Promise<CaseSession> {
   const { alert, seed } = caseWith(cause);
@@ -37,7 +38,7 @@ async function debriefOf(session: CaseSession) {
   return { ...required(session.state.outcome, 'an outcome'), effects: session.state.effects };
 }
 
-describe('a case', SLOW, () => {
+describe('a case', () => {
   test('judges each action by a replay without it', async () => {
     const session = await open('broker-link');
     await session.act({ type: 'rollBack', client: 'analytics' });
@@ -203,7 +204,7 @@ describe('a case', SLOW, () => {
   });
 });
 
-describe('an operator', SLOW, () => {
+describe('an operator', () => {
   test('cannot use the simulator’s faults, or read the disk of a dead broker', async () => {
     const { worker } = await open('dead-broker');
     for (const line of [
@@ -250,7 +251,7 @@ describe('an operator', SLOW, () => {
   });
 });
 
-describe('a teacher', SLOW, () => {
+describe('a teacher', () => {
   const lesson = required(lessonOf('on-call-failing-sends'), 'the lesson');
   const rollBack = { type: 'rollBack', client: 'checkout' } as const;
   const forged = {

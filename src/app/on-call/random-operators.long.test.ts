@@ -110,27 +110,23 @@ function failBrokers(scenario: Scenario, fromMs: number, [first, second]: readon
 
 const solvedSeeds: number[] = [];
 
-test.each(SEEDS)(
-  'a case that the random operator %i solves survives the failure of a broker',
-  (seed) => {
-    const prng = createPrng(seed, 'operator');
-    const run = playRandomOperator(prng);
-    const { verdict, scenario, countedMs } = concludeRun(run);
-    const story = `${run.plan.causeId}: ${JSON.stringify(run.steps)}`;
-    expect(verdict.outcome, story).not.toBe('inconclusive');
-    if (verdict.outcome !== 'passed') return;
-    solvedSeeds.push(seed);
-    const first = pick(prng, BROKERS);
-    expect(failBrokers(scenario, countedMs, [first, first === 'b1' ? 'b2' : 'b1']), story).toEqual({
-      writtenPartitionCount: 3,
-      failedCount: 0,
-      unreadCounts: { billing: 0, analytics: 0 },
-      isrSizes: [2],
-      acksFromOneBroker: 0,
-    });
-  },
-  180_000,
-);
+test.each(SEEDS)('a case that the random operator %i solves survives the failure of a broker', (seed) => {
+  const prng = createPrng(seed, 'operator');
+  const run = playRandomOperator(prng);
+  const { verdict, scenario, countedMs } = concludeRun(run);
+  const story = `${run.plan.causeId}: ${JSON.stringify(run.steps)}`;
+  expect(verdict.outcome, story).not.toBe('inconclusive');
+  if (verdict.outcome !== 'passed') return;
+  solvedSeeds.push(seed);
+  const first = pick(prng, BROKERS);
+  expect(failBrokers(scenario, countedMs, [first, first === 'b1' ? 'b2' : 'b1']), story).toEqual({
+    writtenPartitionCount: 3,
+    failedCount: 0,
+    unreadCounts: { billing: 0, analytics: 0 },
+    isrSizes: [2],
+    acksFromOneBroker: 0,
+  });
+});
 
 test('the random operators solve some cases, and fail others', () => {
   expect(solvedSeeds.length).toBeGreaterThan(0);

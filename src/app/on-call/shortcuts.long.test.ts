@@ -50,27 +50,19 @@ test.each<[string, CauseId, Action[]]>([
     'wrong-topic',
     [{ type: 'redeploy', client: 'checkout', configs: { 'max.block.ms': '3600000' } }],
   ],
-])(
-  '%s does not count as a recovery from %s',
-  (_, cause, actions) => {
-    expect(clearsAlerts(cause, actions)).toBe(false);
-  },
-  60_000,
-);
+])('%s does not count as a recovery from %s', (_, cause, actions) => {
+  expect(clearsAlerts(cause, actions)).toBe(false);
+});
 
 const DISTRACTIONS = new Map(CONTROLLERS.flatMap(distractionsWith).map((one) => [one.text.en, one]));
 
-test.each([...DISTRACTIONS])(
-  'without a cause, no alert fires and no order suffers: %s',
-  (_, distraction) => {
-    const plan = caseWith('traffic');
-    const run = new OnCallRun({ ...plan, cause: { ...plan.cause, changes: [] }, distraction });
-    run.runUntil(180_000);
-    expect(run.monitor.ledger.totals.billed).toBeGreaterThan(480);
-    expect([run.monitor.quietSinceMs, run.monitor.impactAt(run.nowMs)]).toEqual([
-      0,
-      { lost: 0, failed: 0, repeated: 0, delayed: 0 },
-    ]);
-  },
-  60_000,
-);
+test.each([...DISTRACTIONS])('without a cause, no alert fires and no order suffers: %s', (_, distraction) => {
+  const plan = caseWith('traffic');
+  const run = new OnCallRun({ ...plan, cause: { ...plan.cause, changes: [] }, distraction });
+  run.runUntil(180_000);
+  expect(run.monitor.ledger.totals.billed).toBeGreaterThan(480);
+  expect([run.monitor.quietSinceMs, run.monitor.impactAt(run.nowMs)]).toEqual([
+    0,
+    { lost: 0, failed: 0, repeated: 0, delayed: 0 },
+  ]);
+});

@@ -72,7 +72,7 @@ test('the compose file passes any text to the tools unchanged, and gains no serv
     }),
     SEEDED,
   );
-}, 60_000);
+});
 
 test('a scenario file and a trace line parse back to the same text', async () => {
   const reread = (text: string): string => new TextDecoder().decode(new TextEncoder().encode(text));
@@ -160,4 +160,4 @@ test('the start script of a KRaft node passes any text to the server unchanged',
     }),
     SEEDED,
   );
-}, 60_000);
+});

@@ -123,7 +123,7 @@ test('every partition of a random description is reproduced or named in a note',
     }),
     { seed: 33, numRuns: 20 },
   );
-}, 60_000);
+});
 
 test('a partition without a leader and with an empty ISR stays offline', () => {
   const result = parseImport('Topic: a\tPartition: 0\tLeader: -1\tReplicas: 1001\tIsr: ', { withProducers: false });

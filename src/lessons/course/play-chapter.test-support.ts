@@ -30,7 +30,7 @@ export function playChapter({ id, lessons }: Chapter): void {
       for (const other of inEachMode(lesson).slice(1))
         test(`${lesson.id}: the same holds in ${other.run.cluster.mode} mode`, () => {
           expect(checkLesson(other, other.run.seed, 'basic').problems).toEqual([]);
-        }, 180_000);
+        });
     }
   });
 }

@@ -34,12 +34,8 @@ const SHORTCUTS: readonly (readonly [string, string, (solution: readonly Move[])
   ],
 ];
 
-test.each(SHORTCUTS)(
-  '%s is not solved by %s',
-  (id, _, movesOf) => {
-    const lesson = lessonOf(id);
-    assert(lesson !== undefined, 'a lesson of the course');
-    expect(playVariant(lesson, movesOf(lesson.solution)).outcome).toMatchObject({ isSolved: false, rejections: [] });
-  },
-  60_000,
-);
+test.each(SHORTCUTS)('%s is not solved by %s', (id, _, movesOf) => {
+  const lesson = lessonOf(id);
+  assert(lesson !== undefined, 'a lesson of the course');
+  expect(playVariant(lesson, movesOf(lesson.solution)).outcome).toMatchObject({ isSolved: false, rejections: [] });
+});

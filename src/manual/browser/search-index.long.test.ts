@@ -36,20 +36,16 @@ test.each(['page cache', 'high watermark', 'leader epoch', 'segment', 'batch', '
 test.each([
   ['English', english, glossaryEn],
   ['Korean', korean, glossaryKo],
-])(
-  'no %s glossary term finds a contributors’ page before a Learn page',
-  (_, search, glossary) => {
-    const terms = Object.values(glossary).map(({ name }) => name.replace(/ ?[(,].*/, ''));
-    const inLearn = terms.filter((term) => partsFor(search, term).includes('learn'));
-    const misplaced = inLearn.filter((term) => {
-      const parts = partsFor(search, term);
-      return parts.slice(0, parts.indexOf('learn')).includes('contribute');
-    });
-    expect(inLearn.length).toBeGreaterThan(30);
-    expect(misplaced).toEqual([]);
-  },
-  60_000,
-);
+])('no %s glossary term finds a contributors’ page before a Learn page', (_, search, glossary) => {
+  const terms = Object.values(glossary).map(({ name }) => name.replace(/ ?[(,].*/, ''));
+  const inLearn = terms.filter((term) => partsFor(search, term).includes('learn'));
+  const misplaced = inLearn.filter((term) => {
+    const parts = partsFor(search, term);
+    return parts.slice(0, parts.indexOf('learn')).includes('contribute');
+  });
+  expect(inLearn.length).toBeGreaterThan(30);
+  expect(misplaced).toEqual([]);
+});
 
 test.each([
   ['architecture', 'contribute'],

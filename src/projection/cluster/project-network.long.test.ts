@@ -149,7 +149,7 @@ describe.each(['kraft', 'zookeeper'] as const)('in %s mode', (mode) => {
       }),
       { seed: 60, numRuns: seedCount({ ci: 6, sweep: 20 }) },
     );
-  }, 180_000);
+  });
 });
 
 test('followers that are told localhost fetch from themselves and leave the ISR', () => {

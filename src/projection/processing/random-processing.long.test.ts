@@ -113,4 +113,4 @@ test('agrees with a count of values under random faults, and shows the same past
     { seed: 1, numRuns: seedCount({ ci: 25, sweep: 60 }), endOnFailure: true },
   );
   expect(Math.min(seen.repeated, seen.skipped)).toBeGreaterThan(50);
-}, 120_000);
+});

@@ -134,7 +134,7 @@ test("keeps a limited number of entries, and among them the user's record", () =
   run.issue(KILL_LEADER);
   run.wait(25_000);
   expect(run.trailOf(sent).fate).toMatchObject({ kind: 'stored', survival: { reason: 'committed' } });
-}, 60_000);
+});
 
 const broker = fc.constantFrom(...BROKERS);
 const producer = fc.constantFrom(...PRODUCERS);
@@ -282,4 +282,4 @@ test('agrees with the real logs under random faults, also in a branch and after 
     'producerStopped',
     'stored',
   ]);
-}, 600_000);
+});

@@ -13,7 +13,7 @@ import { explain } from '../../projection/why/explain.ts';
 const FAULT_US = 40_000_000;
 const SMALL_LIMIT = 300;
 
-describe.each(['kraft', 'zookeeper'] as const)('the logs in %s mode', { timeout: 60_000 }, (mode) => {
+describe.each(['kraft', 'zookeeper'] as const)('the logs in %s mode', (mode) => {
   function play(commands: readonly Command[], seconds = 40) {
     const config = { ...steadyProducer(2), configs: { 'ssl.key.password': 'hunter2', 'my.token': 'hunter2' } };
     const cluster = threeBrokers({

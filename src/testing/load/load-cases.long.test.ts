@@ -98,12 +98,8 @@ function rowOf(loadCase: LoadCase): string {
   return `| ${cells.join(' | ')} |\n`;
 }
 
-test.runIf(IS_SWEEP)(
-  'docs/reference/fidelity.md has the rates (npm run update rewrites it)',
-  async () => {
-    const rows = LOAD_CASES.map(rowOf).join('');
-    const page = readFileSync(new URL(FIDELITY, import.meta.url), 'utf8');
-    await expect(page.replace(/(?<=^\| Case \|.*\n.*\n)(\|.*\n)*/m, rows)).toMatchFileSnapshot(FIDELITY);
-  },
-  600_000,
-);
+test.runIf(IS_SWEEP)('docs/reference/fidelity.md has the rates (npm run update rewrites it)', async () => {
+  const rows = LOAD_CASES.map(rowOf).join('');
+  const page = readFileSync(new URL(FIDELITY, import.meta.url), 'utf8');
+  await expect(page.replace(/(?<=^\| Case \|.*\n.*\n)(\|.*\n)*/m, rows)).toMatchFileSnapshot(FIDELITY);
+});

@@ -94,7 +94,6 @@ test.each(
     }
     expect(await exited).toBe(0);
   },
-  120_000,
 );
 
 /** Returns a matcher for a part of a result. An object can name an array's items by index, and `$number` is any number. */

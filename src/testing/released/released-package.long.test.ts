@@ -20,14 +20,10 @@ test.each([
   ['9c408ad2', 'every method works\n'],
   ['cb820da6', 'every new method works\n'],
   ['f7a3ddf0', 'every new method works\n'],
-])(
-  'a program that uses every option and method of release %s still runs',
-  (release, printed) => {
-    const { status, out, err } = node([pathOf(`${release}/library.mjs`)]);
-    expect({ status, out }, err).toEqual({ status: 0, out: printed });
-  },
-  120_000,
-);
+])('a program that uses every option and method of release %s still runs', (release, printed) => {
+  const { status, out, err } = node([pathOf(`${release}/library.mjs`)]);
+  expect({ status, out }, err).toEqual({ status: 0, out: printed });
+});
 
 test("a typed program of each release compiles with the package's declarations", () => {
   const programs = ['9c408ad2', 'cb820da6', 'f7a3ddf0'].map((release) => pathOf(`typed/${release}.mts`));
@@ -49,13 +45,9 @@ test.each([
   ['import', ['import', '-'], DESCRIBED_CLUSTER],
   ['simulate', ['simulate', '--seeds', '3'], ''],
   ['simulate <scenario>', ['simulate', 'acks1-loses-data', '--guarantee', 'no-loss', '--jobs', '1'], ''],
-] as const)(
-  'the JSON of %s has every released key',
-  (name, args, input) => {
-    expect(missingPaths(highwater([...args, '--json'], input).out, released.json[name])).toEqual([]);
-  },
-  120_000,
-);
+] as const)('the JSON of %s has every released key', (name, args, input) => {
+  expect(missingPaths(highwater([...args, '--json'], input).out, released.json[name])).toEqual([]);
+});
 
 test('a line of --trace-out has every released key', () => {
   const path = temporaryPath('trace.jsonl');

@@ -133,7 +133,7 @@ test('finds the acks=1 loss, plays it, and searches again with the suggested fix
     consumers: [{}],
     producers: [{ config: { configs: { acks: 'all' } } }],
   });
-}, 120_000);
+});
 
 test('in a lesson, Play embeds the counterexample and keeps the lesson', async () => {
   const { opened, playground } = await openOn(cluster({ acks: '1' }));
@@ -146,7 +146,7 @@ test('in a lesson, Play embeds the counterexample and keeps the lesson', async (
   expect(document.querySelector('iframe')?.getAttribute('src')).toMatch(/\?embed=minimal.*#\/1\//);
   await press('Back to the result');
   expect(text()).toContain('Counterexample found');
-}, 120_000);
+});
 
 test('the heading asks about the chosen guarantee', async () => {
   await openOn(cluster({}));
@@ -160,7 +160,7 @@ test('closing the view stops the search', async () => {
   expect(workers.running).toBe(2);
   await settle(() => window.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' })));
   expect([workers.running, text()]).toEqual([0, '']);
-}, 60_000);
+});
 
 test('explains why a search cannot start', async () => {
   const scenario = cluster({});
@@ -171,7 +171,7 @@ test('explains why a search cannot start', async () => {
   for (const fault of ['Kill and restart brokers', 'Cut network links', 'Pause brokers']) await press(fault);
   expect(text()).toContain('Choose at least one fault.');
   expect(document.querySelector<HTMLButtonElement>('.break-progress button')?.disabled).toBe(true);
-}, 60_000);
+});
 
 test('searches a copy of a served cluster and says so', async () => {
   await openOn('served');
@@ -180,7 +180,7 @@ test('searches a copy of a served cluster and says so', async () => {
   await until(/2 of 2,000|Counterexample found/);
   expect(text()).not.toContain('could not run');
   expect(text()).toMatch(/Topics searched: (audit, orders, payments)\..*\(acks=all\) for: \1\./);
-}, 60_000);
+});
 
 test('offers client faults for a processing guarantee, and shows how a consumer repeats a record', async () => {
   await openOn(applicationScenario());
@@ -193,4 +193,4 @@ test('offers client faults for a processing guarantee, and shows how a consumer 
   expect(text()).toMatch(
     /process a record twice.*No consumer config gives.*processes offset (\d+)\..*processes offset \1 again.*\1×2.*Groups searched: billing/,
   );
-}, 60_000);
+});

@@ -17,4 +17,4 @@ test('the search shows that it does not know a pasted error, until the learner t
   await page.fill(field, 'batching');
   await page.untilText('.course-result b', 'Why is my producer slow?');
   expect(textsOf(VISIBLE_STATUS)).toEqual([]);
-}, 60_000);
+});

@@ -251,12 +251,12 @@ test.each([
 test('no lesson’s title or question is taken for an unknown error', () => {
   const texts = BUILT_IN_LESSONS.flatMap(({ title, question }) => [title.en, title.ko, question.en, question.ko]);
   expect(texts.filter((text) => search(text).isUnknownError)).toEqual([]);
-}, 60_000);
+});
 
 test('no config’s name is taken for an error', () => {
   const names = new Set(documentedConfigs().map(({ name }) => name));
   expect([...names].filter((name) => search(name).items[0]?.kind !== 'config')).toEqual([]);
-}, 60_000);
+});
 
 test.each([
   ['COORDINATOR_NOT_AVAILABLE', 'config:broker:offsets.topic.replication.factor'],

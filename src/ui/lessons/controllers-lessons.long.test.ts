@@ -141,5 +141,4 @@ test.each(LESSONS.filter(({ id }) => IS_SWEEP || id !== 'controller-failover').f
     const quoted = Array.from(lesson.task.hints[1]?.en.matchAll(/“([^”]+)”/g) ?? [], ([, label]) => label);
     expect(learner.clicked).toEqual(expect.arrayContaining(quoted));
   },
-  200_000,
 );

@@ -134,25 +134,20 @@ test.each(LESSONS)(
     if (inMode(lesson, 'kraft') === lesson)
       expect(Object.fromEntries(shown.map((one) => [one.place, one]))).toMatchObject(EXPECTED[lesson.id] ?? {});
   },
-  100_000,
 );
 
 test.each([
   ['failover-in-both-modes', 'explanation[2]'],
   ...(IS_SWEEP ? [['controller-failover', 'explanation[0]'] as const] : []),
-] as const)(
-  '%s in zookeeper mode stops a replay while the new controller loads the partitions',
-  async (id, place) => {
-    const shown = await readParagraphs(inMode(required(lessonOf(id), id), 'zookeeper'));
-    expect(shown.flatMap(({ problems }) => problems)).toEqual([]);
-    const { headline = '', outlined = [] } = shown.find((one) => one.place === place) ?? {};
-    const [, done, total] = /(\d+) of (\d+) reads/.exec(outlined.join().replaceAll(',', '')) ?? [];
-    expect(headline).toContain('loads the cluster’s state');
-    expect(Number(done) / Number(total)).toBeGreaterThan(0.25);
-    expect(Number(done) / Number(total)).toBeLessThan(0.9);
-  },
-  200_000,
-);
+] as const)('%s in zookeeper mode stops a replay while the new controller loads the partitions', async (id, place) => {
+  const shown = await readParagraphs(inMode(required(lessonOf(id), id), 'zookeeper'));
+  expect(shown.flatMap(({ problems }) => problems)).toEqual([]);
+  const { headline = '', outlined = [] } = shown.find((one) => one.place === place) ?? {};
+  const [, done, total] = /(\d+) of (\d+) reads/.exec(outlined.join().replaceAll(',', '')) ?? [];
+  expect(headline).toContain('loads the cluster’s state');
+  expect(Number(done) / Number(total)).toBeGreaterThan(0.25);
+  expect(Number(done) / Number(total)).toBeLessThan(0.9);
+});
 
 test('Disk with room for one segment shows the segment that the paragraph is about', async () => {
   const page = await openLesson(inMode(required(lessonOf('finding-an-offset'), 'a lesson'), 'kraft'));

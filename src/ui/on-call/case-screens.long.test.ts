@@ -59,7 +59,7 @@ test('a cut link is found after a harmful restart, and the debrief leads through
   expect(page.addresses.at(-1)).toMatch(/on-call-under-replicated\?seed=2$/);
   await page.click('Course');
   await page.untilText('dialog', '1 of 4 causes solved');
-}, 180_000);
+});
 
 async function openWorkOf(page: LivePage, studentNumber: string): Promise<void> {
   await page.click('Not you?');

@@ -28,21 +28,17 @@ const SHOWN: Readonly<Record<CauseId, readonly RegExp[]>> = {
 
 const CAUSE_IDS = IS_SWEEP ? (Object.keys(SHOWN) as CauseId[]) : (['retries'] as const);
 
-test.each(CAUSE_IDS)(
-  'the debrief of %s draws its cause, under a headline about it or none',
-  async (causeId) => {
-    const { alert, seed } = caseWith(causeId);
-    const { id } = required(
-      BUILT_IN_LESSONS.find(({ onCall }) => onCall === alert),
-      'a case',
-    );
-    const page = await openLink(`#/1/lesson/${id}?seed=${seed}`);
-    await page.click('Name the cause', 'Give up');
-    await page.untilText('.debrief-timeline [aria-current=true]', 'Alert');
-    for (const text of SHOWN[causeId]) await page.untilText('[data-drawing]', text);
-    const subjects = required(page.state.uiState.subjects, 'the subjects of the cause');
-    expect(headlineProblems(page, subjects)).toEqual([]);
-    expect(textsOf('[data-drawing]').join()).not.toMatch(/order #…|Processor/);
-  },
-  100_000,
-);
+test.each(CAUSE_IDS)('the debrief of %s draws its cause, under a headline about it or none', async (causeId) => {
+  const { alert, seed } = caseWith(causeId);
+  const { id } = required(
+    BUILT_IN_LESSONS.find(({ onCall }) => onCall === alert),
+    'a case',
+  );
+  const page = await openLink(`#/1/lesson/${id}?seed=${seed}`);
+  await page.click('Name the cause', 'Give up');
+  await page.untilText('.debrief-timeline [aria-current=true]', 'Alert');
+  for (const text of SHOWN[causeId]) await page.untilText('[data-drawing]', text);
+  const subjects = required(page.state.uiState.subjects, 'the subjects of the cause');
+  expect(headlineProblems(page, subjects)).toEqual([]);
+  expect(textsOf('[data-drawing]').join()).not.toMatch(/order #…|Processor/);
+});

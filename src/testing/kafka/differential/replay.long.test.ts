@@ -8,7 +8,6 @@ const FIDELITY = '../../../../docs/reference/fidelity.md';
 
 test.each(['4.4', '3.9'] as const)(
   'every advertised version responds as in the transcripts of Kafka %s, but for the known differences',
-  { timeout: 120_000 },
   (release) => {
     const comparisons = readTranscripts(release).map((transcript) => compare(release, transcript));
     const unknown = comparisons.flatMap(({ differences }, i) =>

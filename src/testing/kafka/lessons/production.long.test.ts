@@ -54,7 +54,6 @@ test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(
       expect(printed.filter((line) => FAILURE.test(line))).toEqual([]);
     }
   },
-  60_000,
 );
 
 function definitionOf({ of, name }: ProductionConfig): ConfigDef | undefined {

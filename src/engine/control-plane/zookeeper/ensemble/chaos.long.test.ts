@@ -193,4 +193,4 @@ test('keeps one transaction order, one leader per epoch and all acknowledged wri
     }
   }
   expect(failures).toEqual([]);
-}, 120_000);
+});

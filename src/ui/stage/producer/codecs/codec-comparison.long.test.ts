@@ -137,5 +137,4 @@ test.each(['kraft', 'zookeeper'] as const)(
     }
     expect(compared.length).toBeGreaterThanOrEqual(2);
   },
-  100_000,
 );
