@@ -24,6 +24,7 @@ export function readCommitted(): Invariant {
     events: [
       'GroupDeleted',
       'OffsetsRemoved',
+      'LeaderElected',
       'BecameLeader',
       'ProcessStarting',
       'BrokerStarting',
@@ -47,7 +48,7 @@ export function readCommitted(): Invariant {
       const torn = checkAtomicity(atomicity, record, checkerState);
       const uncounted = checkTransactionOffsets(offsets, event, checkerState);
       if (torn !== null) checkerState.violations.push({ invariant: 'read-committed', at: record.id, detail: torn });
-      // A coordinator that has lost records may abort what was committed, or hand out an epoch again. A partition where
+      // A coordinator that has lost records may abort what was committed, or assign an epoch again. A partition where
       // that epoch has an open transaction is not added to the new one, and gets no marker (UnifiedLog.hasOngoingTransaction).
       if (uncounted !== null && !exempt(checkerState, { 'lost-commits': atomicity.hasLostDecisions }))
         checkerState.violations.push({ invariant: 'read-committed', at: record.id, detail: uncounted });

@@ -107,10 +107,12 @@ export function checkAtomicity(
       return onEnded(atomicity, event, 'COMMIT', checkerState);
     case 'TransactionAborted':
       return onEnded(atomicity, event, 'ABORT', checkerState);
+    case 'LeaderElected':
+      recordSkippable(atomicity, id.atUs, checkerState);
+      return null;
     case 'BecameLeader':
       if (event.topic !== '__transaction_state') return null;
-      if (maySkipMarkers(atomicity, record, checkerState))
-        for (const key of awaitingMarkers(atomicity)) atomicity.skipped.add(key);
+      recordSkippable(atomicity, id.atUs, checkerState);
       onNewCoordinator(atomicity, event, checkerState);
       return null;
     case 'RecordsAppended':
@@ -127,12 +129,20 @@ export function checkAtomicity(
 }
 
 /**
- * Returns whether a new coordinator's metadata may still lack partitions, which it then skips as deleted
- * (TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue). That needs a broker that has just started: a new
- * ZooKeeper-mode controller sends it the offline partitions only after the others.
+ * A coordinator skips a partition that its metadata lacks as deleted (TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue).
+ * That can happen to a broker that has just started, because a new ZooKeeper-mode controller sends offline partitions last.
  */
-function maySkipMarkers({ startedUs }: AtomicityState, { host, id }: TraceRecord, { isKRaft }: CheckerState): boolean {
-  return !isKRaft && id.atUs <= (startedUs.get(host) ?? 0) + JUST_STARTED_US;
+function recordSkippable(atomicity: AtomicityState, nowUs: number, checkerState: CheckerState): void {
+  const { isKRaft, states, brokerOfHost } = checkerState;
+  const offline = awaitingMarkers(atomicity).filter((key) => states.partitions.get(key)?.leader === -1);
+  if (isKRaft || offline.length === 0) return;
+  const justStarted = [...atomicity.startedUs].flatMap(([host, atUs]) =>
+    nowUs <= atUs + JUST_STARTED_US ? (brokerOfHost.get(host) ?? []) : [],
+  );
+  const isCoordinatorNew = [...states.partitions].some(
+    ([key, { leader }]) => key.startsWith('__transaction_state') && justStarted.includes(leader),
+  );
+  if (isCoordinatorNew) for (const key of offline) atomicity.skipped.add(key);
 }
 
 function awaitingMarkers({ unended }: AtomicityState): string[] {
