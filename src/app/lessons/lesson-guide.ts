@@ -20,7 +20,7 @@ import { applySharedUiState } from '../sharing/shared-ui-state.ts';
 import { followScript, lessonRules, nextPauseUs, type ScriptGuide, stepBack, stepForward } from './follow-script.ts';
 import { openingLookOf } from '../../lessons/format/stage-look.ts';
 import { lookAt, lookFollower } from './follow-look.ts';
-import { pauseAtOutcome } from './pause-at-outcome.ts';
+import { showOutcome } from './show-outcome.ts';
 import { showMoment } from './show-moment.ts';
 import { updateTimedUiState } from './timed-ui-state.ts';
 import { updateMarks, updateStage } from './update-stage.ts';
@@ -237,10 +237,7 @@ function followRun(playground: Playground, actions: GuideActions): void {
       again();
     }
     if (command !== null) void session.send(command);
-    if (!isSolved) return;
-    if (open.lesson.prediction.replay === undefined) return void pauseAtOutcome(playground);
-    session.pause();
-    void showMoment(playground, current);
+    if (isSolved) void showOutcome(playground, current);
   });
   // The headline narrates an action after the task too, in place of the paragraph's subject.
   playground.store.subscribe(({ lastEventBeforeCommand }, before) => {

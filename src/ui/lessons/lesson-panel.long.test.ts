@@ -7,6 +7,7 @@ import { lessonOf } from '../../lessons/course/course.ts';
 import { highWatermark } from '../../lessons/course/first-steps/high-watermark.ts';
 import { twoGroups } from '../../lessons/course/first-steps/two-groups.ts';
 import { inMode } from '../../lessons/modes.ts';
+import { clusterHealthOf } from '../../projection/diagnosis/cluster-health.ts';
 import { pressKeys } from '../../testing/learners/grid-actions.ts';
 import { guideOf } from './guide.ts';
 import { controlsNamed, fieldOf, LivePage, openLesson, textsOf } from './live-page.test-support.tsx';
@@ -39,6 +40,21 @@ test('a task that ends as a replica joins the ISR stops once the stage shows it 
   });
   await page.untilControl('Play');
   expect(textsOf('.isr-tab').join()).toContain('3 of 3');
+});
+
+test('a task whose verdict replays an earlier moment also ends with the replica in the ISR', async () => {
+  const page = await openLesson(courseLesson('what-a-broker-remembers'));
+  await page.startTask();
+  await page.until(async () => {
+    if (page.state.view.brokers[1]?.process === 'running') page.playground.session.setSpeed(0.5);
+    guideOf(page.playground).showMove();
+    await page.draw();
+    expect(textsOf('.lesson-verdict')).toHaveLength(1);
+  });
+  await page.until(() => expect(page.state.time.mode).not.toBe('live'));
+  page.playground.session.returnToLive();
+  await page.until(() => expect(page.state.time.mode).toBe('live'));
+  expect(clusterHealthOf(page.state.view, null)).toEqual({ kind: 'whole' });
 });
 
 test('Why? closes when the task is solved, because it covers the verdict', async () => {
