@@ -132,6 +132,7 @@ describe('cluster health', () => {
       clusterHealthOf({ ...view, partitions: [...view.partitions, { ...offsets, leader }] }, null);
     const followerDown = cluster({ down: { 3: 'stopped' }, partition: { isr: [1, 2] } });
     expect(healthWith(-1, followerDown)).toMatchObject({ kind: 'leaderless', keys: [offsets.key] });
+    expect(healthWith(-1, cluster({ partition: { isr: [1] } }))).toMatchObject({ keys: [offsets.key] });
     expect(healthWith(3, followerDown)).toMatchObject({ kind: 'underReplicated' });
     expect(healthWith(-1, cluster({ down: { 1: 'killed' } }))).toMatchObject({ keys: ['orders-0', 'orders-1'] });
   });

@@ -62,6 +62,10 @@ const healthOf = memoize((view: View, focus: string | null): HealthStatus => {
   const leaderless = keysOf(ofKind('unavailable'));
   if (leaderless.length > 0) return { kind: 'leaderless', keys: leaderless, isDecidable };
   if (!isDecidable) return { kind: 'undecidable' };
+  // The stage does not show internal topics, but their outage stops groups or transactions. One is named, because a
+  // count would seem to be of the shown partitions.
+  const offline = view.partitions.find(({ topic, leader }) => topic.startsWith('__') && leader === -1);
+  if (offline !== undefined) return { kind: 'leaderless', keys: [offline.key], isDecidable };
   const blocked = [...ofKind('belowMinIsr'), ...ofKind('stalled')].flatMap(({ partition: { key, isr }, diagnosis }) => {
     if (diagnosis.kind === 'unavailable') return [];
     const status =
@@ -76,10 +80,6 @@ const healthOf = memoize((view: View, focus: string | null): HealthStatus => {
       ...first.status,
       keys: blocked.flatMap(({ key, signature }) => (signature === first.signature ? [key] : [])),
     };
-  // The stage does not show internal topics, but their outage stops groups or transactions. One is named, because a
-  // count would seem to be of the shown partitions.
-  const offline = view.partitions.find(({ topic, leader }) => topic.startsWith('__') && leader === -1);
-  if (offline !== undefined) return { kind: 'leaderless', keys: [offline.key], isDecidable };
   const under = ofKind('underReplicated');
   if (under.length > 0)
     return { kind: 'underReplicated', keys: keysOf(under), ...inSyncOf(under.map(({ partition }) => partition)) };
