@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { runnerOf } from '../../engine/world/world-state.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
 import { projectProducer } from './project-producer.ts';
+import { senderConfigsOf } from './sender-configs.ts';
 
 test("shows a producer's id, and keeps the view while only its batches change", () => {
   const player = newPlayer(firstLook, {});
@@ -12,4 +14,11 @@ test("shows a producer's id, and keeps the view while only its batches change", 
   expect(before?.view.producerId?.producerId).toBeGreaterThanOrEqual(0);
   expect(after?.state).not.toBe(before?.state);
   expect(after?.view).toBe(before?.view);
+});
+
+test.each([{ recordCount: 2 }, { lines: ['a', 'b'] }])('a producer that has finished %j has a rate of 0', (limit) => {
+  const producers = firstLook.cluster.producers.map((one) => ({ ...one, config: { ...one.config, ...limit } }));
+  const player = newPlayer({ ...firstLook, cluster: { ...firstLook.cluster, producers } });
+  playUntil(player, 30_000);
+  expect(senderConfigsOf(runnerOf(player.world, 'producer-1'))?.recordsPerSecond).toBe(0);
 });

@@ -1,4 +1,5 @@
 import { settingsOf } from '../../engine/client/producer/producer-settings.ts';
+import { hasMoreRecords } from '../../engine/client/producer/workload.ts';
 import { configNumber, PRODUCER_DEFAULTS } from '../../engine/client/shared/client-configs.ts';
 import { producerInProcess } from '../../engine/machine/process-kinds.ts';
 import { programOf, type Runner } from '../../engine/machine/runner.ts';
@@ -13,7 +14,7 @@ export function senderConfigsOf(runner: Runner): SenderConfigs | null {
   const { lingerMs, compression, bufferBytes, maxInFlight, acks, idempotence, transactionalId } = settingsOf(
     config.configs,
   );
-  const hasFinished = running !== null && running.generated >= (config.workload.recordCount ?? Infinity);
+  const hasFinished = running !== null && !hasMoreRecords(running);
   const recordsPerSecond = hasFinished ? 0 : config.workload.recordsPerSecond;
   return {
     // The settings raise 0 to 1.

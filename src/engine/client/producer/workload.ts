@@ -30,7 +30,7 @@ export function generateRecords(work: Work): InstantUs {
   if (work.state.blocked.length > 0) return holdUp(work, work.state.grid);
   let grid = work.state.grid ?? newSchedule(work);
   work.state.heldUpDueUs = null;
-  while (hasMore(work)) {
+  while (hasMoreRecords(work.state)) {
     if (work.state.blocked.length > 0) return holdUp(work, grid);
     const dueUs = grid.sinceUs + intervalsUs(slotOf(grid.count, workload.arrivals), workload.recordsPerSecond);
     if (dueUs > nowUs) {
@@ -55,7 +55,7 @@ type Schedule = NonNullable<ProducerState['grid']>;
 /** Notes when the next record is due while send() has not returned. No timer is needed for that record. */
 function holdUp(work: Work, grid: Schedule | null): InstantUs {
   const { recordsPerSecond } = work.state.config.workload;
-  if (hasMore(work))
+  if (hasMoreRecords(work.state))
     work.state.heldUpDueUs ??=
       grid === null ? work.scope.context.nowUs : grid.sinceUs + intervalsUs(grid.count, recordsPerSecond);
   work.state.grid = isCompressing(work.state) ? grid : null;
@@ -125,7 +125,8 @@ function gapAfter(work: Work, dueUs: InstantUs): number | null {
   }
 }
 
-function hasMore({ state }: Work): boolean {
+/** Returns whether the workload has not reached its `recordCount` or the end of its lines. */
+export function hasMoreRecords(state: ProducerState): boolean {
   const { recordCount, lines } = state.config.workload;
   const lineCount = lines === undefined || lines.length === 0 ? Infinity : state.linesSince + lines.length;
   return state.generated < Math.min(recordCount ?? Infinity, lineCount);
