@@ -40,7 +40,7 @@ const STALL = {
 /** The stage shows one group at a time, so this move waits while the other group's third member joins. */
 function grow(group: Group, other: Group): Move {
   const move = addConsumer(`${group}-3`, member(group, 0));
-  const isJoining = `count("ProcessStarting host=${other}-3") > 0 && count("PositionReset client=${other}-3") == 0`;
+  const isJoining = `count("ProcessStarting host=${other}-3") > 0 && count("PositionReset client=${other}-3") == 0 && (process("${other}-3") == "starting" || process("${other}-3") == "running")`;
   return { ...move, when: `${move.when} && !(${isJoining})` };
 }
 

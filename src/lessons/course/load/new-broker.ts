@@ -105,8 +105,8 @@ export const loadNewBroker: Lesson = {
         ko: '브로커 1이며 처리량은 조금 줄어든다',
         holds: `${LEADER_IS_FULL} && ${RATE_THEN} < ${RATE_BEFORE}`,
         reply: {
-          en: `Correct. The chart’s figure varies from second to second, but its mean fell from {${RATE_BEFORE}} before the move to {${RATE_THEN}} during it.`,
-          ko: `맞습니다. 차트의 수치는 매초 오르내리지만, 평균은 이동 전 {${RATE_BEFORE}}개에서 이동 중 {${RATE_THEN}}개로 줄었습니다.`,
+          en: `Correct. The chart’s figure varies from second to second, but its mean fell from {${RATE_BEFORE}} records per second before the move to {${RATE_THEN}} during it.`,
+          ko: `맞습니다. 차트의 수치는 매초 오르내리지만, 평균은 이동 전 초당 레코드 {${RATE_BEFORE}}개에서 이동 중 {${RATE_THEN}}개로 줄었습니다.`,
           holds: `${RATE_THEN} < ${RATE_BEFORE}`,
           at: 'gauge:networkOut@b1',
         },

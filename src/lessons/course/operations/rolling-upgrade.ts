@@ -128,7 +128,7 @@ export const rollingUpgrade: Lesson = {
       ...BROKERS.map((id) => ({ en: `Broker ${id} has restarted`, ko: `브로커 ${id} 재시작`, when: isBack(id) })),
       {
         en: 'Every broker shut down gracefully and is back in sync, with no leader failure and no write rejected for too few replicas',
-        ko: '모두 정상 종료하고, 쓰기 거부 없이 다시 동기화된다',
+        ko: '모두 정상 종료하고, 리더 장애나 복제본 부족 없이 다시 동기화된다',
         when: `${BROKERS.map(tookItsTurn).join(' && ')} && ${ALL_IN_SYNC} && ${UNNOTICED}`,
       },
     ],

@@ -149,7 +149,7 @@ export const uncleanElection: Lesson = {
   explanation: [
     {
       en: 'Broker 1 had been alone in the ISR, so it was the only replica known to have every committed record. That is why the controller left orders-0 without a leader.',
-      ko: '브로커 1이 혼자 커밋한 레코드가 있어서, 커밋된 레코드를 모두 가졌다고 볼 수 있는 복제본은 브로커 1뿐이었습니다. 그래서 컨트롤러는 orders-0을 리더 없이 두었습니다.',
+      ko: '브로커 1이 ISR에 혼자 남아 있었으므로, 커밋된 레코드를 모두 가졌다고 볼 수 있는 복제본은 브로커 1뿐이었습니다. 그래서 컨트롤러는 orders-0을 리더 없이 두었습니다.',
       holds: '!has(opening(isr("orders-0")), 2)',
       at: 'leader:orders-0',
       replay: { until: '0', shows: 'leader("orders-0") == -1' },

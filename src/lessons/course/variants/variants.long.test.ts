@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { assert } from '../../../engine/kernel/assert.ts';
+import { solve } from '../../check-guided.ts';
+import { playToOpening } from '../../play-lesson.test-support.ts';
 import type { Lesson, Move } from '../../format/lesson.ts';
 import { PREDICTION_LESSONS, lessonOf } from '../course.ts';
 import { playVariant } from './play-variant.test-support.ts';
@@ -8,7 +10,6 @@ import { IS_SWEEP } from '../../../testing/sweep/seeds.ts';
 
 /** How long the cluster runs before the first action. In CI, `checkLesson` plays the slow learner. */
 const WAIT_S = 100;
-const TIMEOUT_MS = 60_000;
 
 function solvedOutcome(id: string) {
   return {
@@ -41,7 +42,6 @@ if (IS_SWEEP)
         const lesson = lessonToPlay(id);
         expect(playVariant(lesson, lesson.solution, WAIT_S).outcome).toEqual(solvedOutcome(id));
       },
-      TIMEOUT_MS,
     );
   });
 
@@ -102,14 +102,25 @@ const OTHER_ORDERS: readonly (readonly [id: string, order: string, reorder: Reor
 ];
 
 describe('another order of actions', () => {
-  test.each(OTHER_ORDERS)(
-    '%s has the same correct answer, and all its statements hold, when %s',
-    (id, _, reorder) => {
-      const lesson = lessonToPlay(id);
-      expect(playVariant(lesson, reorder(lesson.solution)).outcome).toEqual(solvedOutcome(id));
-    },
-    TIMEOUT_MS,
-  );
+  test.each(OTHER_ORDERS)('%s has the same correct answer, and all its statements hold, when %s', (id, _, reorder) => {
+    const lesson = lessonToPlay(id);
+    expect(playVariant(lesson, reorder(lesson.solution)).outcome).toEqual(solvedOutcome(id));
+  });
+
+  test('rebalance-who-stops does not wait for a member that was killed while it joined', () => {
+    const lesson = lessonToPlay('rebalance-who-stops');
+    const [first, second] = lesson.solution;
+    const player = playToOpening(lesson, lesson.run.seed);
+    solve(
+      { ...lesson, solution: [first, move('killProcess', 'eager-3', 'process("eager-3") == "running"')] },
+      player,
+      0,
+    );
+    expect(player.read(['count("PositionReset client=eager-3")', second.when])).toEqual({
+      'count("PositionReset client=eager-3")': 0,
+      [second.when]: true,
+    });
+  });
 
   test('growing-moves-keys does not count a request for one partition while the topic has only one', () => {
     const lesson = lessonToPlay('growing-moves-keys');
