@@ -22,9 +22,9 @@ export function flushLog(log: LogState, scope: LogScope, by: PendingFlush['by'])
 }
 
 /**
- * Flushes the segments up to `offset` that no earlier flush covers: in Kafka, the earlier one has ended before this one
- * reads the recovery point. That becomes `offset` on completion. An append waits for the flush that it causes. A flush
- * caused by a roll does not count for `flush.messages`.
+ * Flushes the segments up to `offset` that no earlier flush covers, because the device completes flushes in order. The
+ * recovery point becomes `offset` on completion. An append waits for the flush that it causes. A flush caused by a roll does
+ * not count for `flush.messages`.
  */
 export function flushUpTo(log: LogState, offset: Offset, scope: LogScope, by: PendingFlush['by']): LogState {
   const fromOffset = requestedRecoveryPoint(log);

@@ -68,7 +68,7 @@ function Unflushed({ broker, replica }: OfReplica) {
   const { simple } = useStrings().stage;
   const subject = useSubject({ kind: 'unflushed', key: replica.key, host: broker.host });
   const count = replica.logEndOffset - Math.max(replica.flushedOffset, replica.logStartOffset);
-  // After a power cut, "all flushed" would deny the loss that the tank shows.
+  // After a power cut, "all flushed" would deny the loss that the replica shows.
   const text = broker.process === 'off' ? simple.pageCacheErased : simple.notFlushed(count);
   if (!usePlayground((state) => isTaught(state, 'menus') && !state.uiState.isBareEmbed))
     return <small data-subject={subject}>{text}</small>;

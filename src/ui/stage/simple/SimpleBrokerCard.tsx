@@ -161,7 +161,8 @@ function ReplicaTexts({ partition, broker, replica, fault, showsEpoch, isWide }:
   const hasOnlyTaughtTerms = useHasOnlyTaughtTerms();
   // The lessons teach "in sync" before the ISR, but a figure hides both.
   const hidesSync = usePlayground((state) => isFigure(state) && !isTaught(state, 'isr'));
-  const isHidden = (hidesSync && activity === simple.statuses.inSync) || !hasOnlyTaughtTerms(activity);
+  const isHidden =
+    (hidesSync && status.activity === 'inSync' && replica.divergedFrom === null) || !hasOnlyTaughtTerms(activity);
   return (
     <p className="role">
       <span className={`role-chip ${role.style}`} data-subject={isLeaderOrNone ? subject : undefined}>
