@@ -48,9 +48,6 @@ const set =
     rows[row] = { ...rows[row], [field]: value };
   };
 
-/** The suite simulates dozens of clusters, which is slow on a busy machine. */
-const SUITE_TIMEOUT_MS = 300_000;
-
 describe('conformance', () => {
   test('reports differing tool output with its command', () => {
     mkdirSync(join(folder, 'cli'));
@@ -115,24 +112,20 @@ describe('conformance', () => {
     );
   });
 
-  test(
-    'passes on the recordings and lists the unchecked files',
-    () => {
-      copy('.', 'messages.json');
-      const { passed, failed, lines } = run(folder);
-      expect(failed).toBe(0);
-      expect(passed).toBeGreaterThan(600);
-      for (const line of [
-        'messages.json: 236 passed, 0 failed',
-        'vectors/requests.json: 17 passed, 0 failed',
-        'vectors/record-batches.json: 32 passed, 0 failed',
-      ])
-        expect(lines).toContain(line);
-      expect(lines.some((line) => line.includes('compressed batches'))).toBe(false);
-      expect(lines).not.toContain('not checked yet: README.md');
-    },
-    SUITE_TIMEOUT_MS,
-  );
+  test('passes on the recordings and lists the unchecked files', () => {
+    copy('.', 'messages.json');
+    const { passed, failed, lines } = run(folder);
+    expect(failed).toBe(0);
+    expect(passed).toBeGreaterThan(600);
+    for (const line of [
+      'messages.json: 236 passed, 0 failed',
+      'vectors/requests.json: 17 passed, 0 failed',
+      'vectors/record-batches.json: 32 passed, 0 failed',
+    ])
+      expect(lines).toContain(line);
+    expect(lines.some((line) => line.includes('compressed batches'))).toBe(false);
+    expect(lines).not.toContain('not checked yet: README.md');
+  });
 
   test.each<[string, Edit, string]>([
     [

@@ -13,7 +13,6 @@ const SEED_COUNT = 300;
 const RARE_SEED_COUNT = 3000;
 /** The first seed with such a power cut. CI starts here, and searches on if an engine change has moved it. */
 const RARE_SEED = 1989;
-const TIMEOUT_MS = 300_000;
 const NOT_IDEMPOTENT = clusterWith('kraft', { producer: { 'enable.idempotence': 'false' } });
 /** A kill is an unclean shutdown too, and the ELR tolerates only one of those at min ISR 2. */
 const ONE_UNCLEAN_SHUTDOWN: readonly FaultKind[] = ['cut', 'pause', 'power'];
@@ -44,14 +43,10 @@ const CASES: readonly (readonly [string, Scenario, Guarantee, readonly FaultKind
   ],
 ];
 
-test.each(CASES)(
-  'the search finds %s, and reports it as allowed',
-  (_, scenario, guarantee, faults) => {
-    const found = firstCounterexample({ scenario, guarantees: [guarantee], faults }, SEED_COUNT);
-    expect(found).toMatchObject({ violation: { guarantee }, engineBug: null });
-  },
-  TIMEOUT_MS,
-);
+test.each(CASES)('the search finds %s, and reports it as allowed', (_, scenario, guarantee, faults) => {
+  const found = firstCounterexample({ scenario, guarantees: [guarantee], faults }, SEED_COUNT);
+  expect(found).toMatchObject({ violation: { guarantee }, engineBug: null });
+});
 
 /** Returns whether a broker is the only member of the ISR while its power is off. */
 function cutsLastReplica({ scenario }: Counterexample): boolean {
@@ -69,21 +64,17 @@ function cutsLastReplica({ scenario }: Counterexample): boolean {
   return isLast;
 }
 
-test(
-  'at min ISR 2, the last replica standing loses records in Kafka 3.9 but not with ELR',
-  () => {
-    const request = { guarantees: ['no-loss'], faults: ONE_UNCLEAN_SHUTDOWN } as const;
-    const found = firstCounterexample({ ...request, scenario: clusterWith('zookeeper') }, RARE_SEED_COUNT, {
-      firstSeed: IS_SWEEP ? 1 : RARE_SEED,
-      accepts: cutsLastReplica,
-    });
-    expect(found).toMatchObject({ engineBug: null });
-    expect(
-      firstCounterexample({ ...request, scenario: clusterWith('kraft') }, seedCount({ ci: 10, sweep: 300 })),
-    ).toBeNull();
-  },
-  TIMEOUT_MS,
-);
+test('at min ISR 2, the last replica standing loses records in Kafka 3.9 but not with ELR', () => {
+  const request = { guarantees: ['no-loss'], faults: ONE_UNCLEAN_SHUTDOWN } as const;
+  const found = firstCounterexample({ ...request, scenario: clusterWith('zookeeper') }, RARE_SEED_COUNT, {
+    firstSeed: IS_SWEEP ? 1 : RARE_SEED,
+    accepts: cutsLastReplica,
+  });
+  expect(found).toMatchObject({ engineBug: null });
+  expect(
+    firstCounterexample({ ...request, scenario: clusterWith('kraft') }, seedCount({ ci: 10, sweep: 300 })),
+  ).toBeNull();
+});
 
 test.each(['kraft', 'zookeeper'] as const)(
   'acks=all, replication factor 3 and min ISR 2 keep every guarantee under the default faults in %s mode',
@@ -91,5 +82,4 @@ test.each(['kraft', 'zookeeper'] as const)(
     const request = { scenario: clusterWith(mode), guarantees: LOG_GUARANTEES, faults: DEFAULT_FAULT_KINDS };
     expect(firstCounterexample(request, seedCount({ ci: 10, sweep: 150 }))).toBeNull();
   },
-  TIMEOUT_MS,
 );

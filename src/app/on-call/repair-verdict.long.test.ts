@@ -10,7 +10,6 @@ import { caseWith, localCaseWorker } from './case.test-support.ts';
 type Move = Action | string | number | typeof INTENDED;
 
 const INTENDED = Symbol('the intended repair');
-const SLOW = 120_000;
 
 /** Returns `passed`, or the name of each failure. */
 async function verdictAfter(cause: CauseId, moves: readonly Move[]): Promise<string> {
@@ -168,7 +167,6 @@ test.each([...SILENCINGS, ...(IS_SWEEP ? MORE_SILENCINGS : [])])(
   async (_, cause, moves, failures) => {
     expect(await verdictAfter(cause, moves)).toBe(failures);
   },
-  SLOW,
 );
 
 type SoundRepair = readonly [title: string, cause: CauseId, moves: Move[]];
@@ -195,5 +193,4 @@ test.each([...SOUND_REPAIRS, ...(IS_SWEEP ? MORE_SOUND_REPAIRS : [])])(
   async (_, cause, moves) => {
     expect(await verdictAfter(cause, moves)).toBe('passed');
   },
-  SLOW,
 );

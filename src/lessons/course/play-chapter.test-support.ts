@@ -24,8 +24,6 @@ export function playChapter({ id, lessons }: Chapter): void {
           const depth = isOwnSeed && IS_SWEEP ? 'full' : 'basic';
           expect(checkLesson(isOwnSeed ? expectingKnownAnswer(lesson) : lesson, seed, depth).problems).toEqual([]);
         },
-        // A lesson is played twice on its own seed, and one has 2,000 partitions.
-        180_000,
       );
       for (const other of inEachMode(lesson).slice(1))
         test(`${lesson.id}: the same holds in ${other.run.cluster.mode} mode`, () => {

@@ -39,7 +39,8 @@ Object.defineProperty(navigator, 'locks', { configurable: true, value: undefined
 const FRAME_MS = 100;
 /** A frame passes through the run, the history and React, each in a task of its own. */
 const TASKS_PER_FRAME = 6;
-const WAIT_TIMEOUT_MS = 30_000;
+/** This only ends a test that hangs. A busy machine can take minutes for a lesson. */
+const WAIT_TIMEOUT_MS = 300_000;
 const CLOSED = new Error('the page has been closed');
 const CONTROLS = 'button, [role^=menuitem], [role=radio], summary, label';
 

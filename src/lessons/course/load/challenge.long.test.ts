@@ -11,7 +11,6 @@ import { playToOpening } from '../../play-lesson.test-support.ts';
 import { loadChallenge } from './challenge.ts';
 
 const SECOND_US = 1_000_000;
-const TIMEOUT_MS = 120_000;
 const { task, solution, run } = loadChallenge;
 const CARRIED = task.goals[0]?.when ?? '';
 const SURVIVED = task.goals.at(-1)?.when ?? '';
@@ -37,15 +36,11 @@ const DESIGNS: Readonly<Record<string, readonly Move[]>> = {
 };
 
 describe.each(seedsOf(loadChallenge, seedCount({ ci: 1, sweep: 5 })))('on seed %i', (seed) => {
-  test.each(Object.entries(DESIGNS))(
-    '%s pass',
-    (_, moves) => {
-      const player = playToOpening(loadChallenge, seed);
-      expect(isAllReached(solve({ ...loadChallenge, solution: moves }, player))).toBe(true);
-      expect(player.rejections).toEqual([]);
-    },
-    TIMEOUT_MS,
-  );
+  test.each(Object.entries(DESIGNS))('%s pass', (_, moves) => {
+    const player = playToOpening(loadChallenge, seed);
+    expect(isAllReached(solve({ ...loadChallenge, solution: moves }, player))).toBe(true);
+    expect(player.rejections).toEqual([]);
+  });
 });
 
 const valueOf = (player: EvaluatedRun, source: string): unknown => player.read([source])[source];
@@ -122,26 +117,17 @@ const MORE_CHEATS: Readonly<Record<string, Attempt>> = {
   },
 };
 
-test(
-  'the solution’s cluster survives the kill if nothing else is changed',
-  () => expect(survives({})).toBe(true),
-  TIMEOUT_MS,
-);
+test('the solution’s cluster survives the kill if nothing else is changed', () => expect(survives({})).toBe(true));
 
-test(
-  'the seconds before the kill do not count',
-  () => {
-    const player = beforeTheKill();
-    wait(player, 12);
-    player.give({ type: 'killProcess', machine: String(valueOf(player, 'busiestBroker()')) });
-    wait(player, 0.2);
-    expect(valueOf(player, SURVIVED)).toBe(false);
-  },
-  TIMEOUT_MS,
-);
+test('the seconds before the kill do not count', () => {
+  const player = beforeTheKill();
+  wait(player, 12);
+  player.give({ type: 'killProcess', machine: String(valueOf(player, 'busiestBroker()')) });
+  wait(player, 0.2);
+  expect(valueOf(player, SURVIVED)).toBe(false);
+});
 
 test.each(Object.entries({ ...CHEATS, ...(IS_SWEEP ? MORE_CHEATS : {}) }))(
   'the same cluster fails with %s',
   (_, attempt) => expect(survives(attempt)).toBe(false),
-  TIMEOUT_MS,
 );
