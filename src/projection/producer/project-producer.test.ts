@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { required } from '../../engine/kernel/assert.ts';
 import { runnerOf } from '../../engine/world/world-state.ts';
 import { newPlayer, playUntil } from '../../runtime/in-process/player.ts';
 import { firstLook } from '../../scenario/built-in/first-look.ts';
@@ -20,5 +21,6 @@ test.each([{ recordCount: 2 }, { lines: ['a', 'b'] }])('a producer that has fini
   const producers = firstLook.cluster.producers.map((one) => ({ ...one, config: { ...one.config, ...limit } }));
   const player = newPlayer({ ...firstLook, cluster: { ...firstLook.cluster, producers } });
   playUntil(player, 30_000);
-  expect(senderConfigsOf(runnerOf(player.world, 'producer-1'))?.recordsPerSecond).toBe(0);
+  const runner = required(runnerOf(player.world, 'producer-1'), 'the producer');
+  expect(senderConfigsOf(runner)?.recordsPerSecond).toBe(0);
 });

@@ -109,17 +109,11 @@ describe('another order of actions', () => {
 
   test('rebalance-who-stops does not wait for a member that was killed while it joined', () => {
     const lesson = lessonToPlay('rebalance-who-stops');
-    const [first, second] = lesson.solution;
+    const kill = move('killProcess', 'eager-3', 'process("eager-3") == "running"');
     const player = playToOpening(lesson, lesson.run.seed);
-    solve(
-      { ...lesson, solution: [first, move('killProcess', 'eager-3', 'process("eager-3") == "running"')] },
-      player,
-      0,
-    );
-    expect(player.read(['count("PositionReset client=eager-3")', second.when])).toEqual({
-      'count("PositionReset client=eager-3")': 0,
-      [second.when]: true,
-    });
+    solve({ ...lesson, solution: lesson.solution.with(1, kill) }, player, 0);
+    const conditions = ['count("PositionReset client=eager-3") == 0', lesson.solution[1]?.when ?? 'false'];
+    expect(Object.values(player.read(conditions))).toEqual([true, true]);
   });
 
   test('growing-moves-keys does not count a request for one partition while the topic has only one', () => {
