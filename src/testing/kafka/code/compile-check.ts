@@ -99,6 +99,7 @@ import java.util.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
+import org.apache.kafka.common.errors.*;
 
 abstract class Snippet${index} {
     static class InvalidOrderException extends RuntimeException {}
@@ -112,12 +113,14 @@ abstract class Snippet${index} {
     List<String> orders;
     String key, value, order, customerId;
     boolean ok;
+    Duration timeout;
     abstract AcknowledgeType process(ConsumerRecord<String, String> record);
     abstract List<String> process(ConsumerRecords<String, String> records);
     abstract boolean tryProcess(ConsumerRecord<String, String> record);
     abstract void pauseForOneSecond(TopicPartition partition);
     abstract void sendAllAndWait(String topic, List<String> values);
     abstract void log(Exception error);
+    abstract void saveForInspection(java.nio.ByteBuffer value);
 
     void run() throws Exception {
 ${snippet}
