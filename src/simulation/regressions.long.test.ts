@@ -62,6 +62,13 @@ const PATHS: Readonly<Record<string, (run: RegressionScript) => void>> = {
     run.next('LeaderElected', { strategy: 'unclean' });
     nextStaleHighWatermark(run);
   },
+  'deposed-leader-writes-to-replaced-disk'(run) {
+    const carts = { topic: 'carts', partition: 1 } as const;
+    run.next('DiskReplaced', { host: 'b1' });
+    const { leaderEpoch } = run.next('BecameLeader', { ...carts, brokerId: 1, logEndOffset: 0 });
+    expect(run.earlier('LeaderElected', carts).at(-1)?.leaderEpoch).toBeGreaterThan(leaderEpoch);
+    run.next('HighWatermarkAdvanced', { ...carts, leaderEpoch, previous: 0 });
+  },
   'find-coordinator-starved-by-metadata'(run) {
     run.next('ProducerIdAssigned', { client: 'payer' });
     run.next('TransactionCommitted');

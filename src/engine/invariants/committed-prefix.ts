@@ -26,14 +26,17 @@ export function committedPrefix(): Invariant {
           'rewritten-epoch': isRewritten(checkerState.lostTails, key, batch),
         });
       const difference = firstDifference(log, committed, { from: event.previous, to: event.highWatermark, mayDiffer });
-      // A replica in an old epoch still follows the history that an unclean election or a power cut has discarded.
+      // A replica in an old epoch still follows the history that an unclean election or a power cut has discarded, or
+      // writes over what it has lost itself.
       const isDiscarded =
         isStale(checkerState, key, event.leaderEpoch) &&
         difference !== null &&
         exempt(checkerState, {
           'unclean-election': checkerState.unclean.has(key),
           'lost-commits': checkerState.lostCommitted.has(key),
-          'lost-on-disk': wasLostInRecovery(checkerState.lostTails, key, batchAt(log, difference)),
+          'lost-on-disk': [log, committed].some((one) =>
+            wasLostInRecovery(checkerState.lostTails, key, batchAt(one, difference)),
+          ),
         });
       if (difference !== null && !isDiscarded) {
         checkerState.violations.push({
