@@ -24,11 +24,11 @@ const FAR_PRODUCER = {
   configs: { 'batch.size': '0', 'max.in.flight.requests.per.connection': '1' },
 };
 
-function measure(cluster: LoadedCluster, commands: readonly TimedCommand[] = []): LoadMeasurement {
+function measure(cluster: LoadedCluster, commands: readonly TimedCommand[] = [], durationMs = 15_000): LoadMeasurement {
   const player = newPlayer({ ...loadedScenario(cluster), commands }, { unchecked: true });
   playUntil(player, STEADY_MS);
   const before = sampleLoad(player.world);
-  playUntil(player, STEADY_MS + 15_000);
+  playUntil(player, STEADY_MS + durationMs);
   expect(player.rejections).toEqual([]);
   return measureLoad(before, sampleLoad(player.world));
 }
@@ -60,6 +60,19 @@ describe('findBottleneck', () => {
       'only the incoming side with acks=1, although both are full',
       { limit: 'networkIn', hosts: ['b1'], tiedWith: ['networkOut'] },
       { hardware: CARD, assignment: THREE_REPLICAS, producer: { configs: { acks: '1' } } },
+    ],
+    [
+      'the followers, if batches wait for them behind a CPU that is almost full',
+      { limit: 'followerRoundTrip', tiedWith: ['producerCpu'] },
+      {
+        hardware: hardwareOf({ card: 2, disk: 3, threads: 1, cpu: 1 }),
+        assignment: THREE_LEADERS,
+        producer: {
+          randomPadding: true,
+          configs: { 'compression.type': 'lz4', 'buffer.memory': '262144', 'linger.ms': '200' },
+        },
+        cluster: { brokerConfigs: { 'num.io.threads': '1' } },
+      },
     ],
     [
       'all brokers that are tied',
@@ -230,34 +243,44 @@ test('doubling the named resource raises the rate unless another is tied with it
   const checked = { named: 0, idle: 0 };
   await fc.assert(
     fc.property(clusters, ({ speeds, assignment, acks, threads, hasConsumer }) => {
+      // With acks=1 the rate falls later, once the followers are so far behind that the leader reads from its disk.
+      const durationMs = acks === '1' && assignment !== ONE_REPLICA ? 45_000 : 15_000;
       const loadAt = (all: Speeds): LoadMeasurement =>
-        measure({
-          hardware: hardwareOf(all),
-          assignment,
-          producer: {
-            randomPadding: true,
-            configs: { acks, 'compression.type': 'lz4', 'buffer.memory': '262144', 'linger.ms': '200' },
+        measure(
+          {
+            hardware: hardwareOf(all),
+            assignment,
+            producer: {
+              randomPadding: true,
+              configs: { acks, 'compression.type': 'lz4', 'buffer.memory': '262144', 'linger.ms': '200' },
+            },
+            cluster: { brokerConfigs: { 'num.io.threads': threads }, ...(hasConsumer ? consumer({}) : {}) },
           },
-          cluster: { brokerConfigs: { 'num.io.threads': threads }, ...(hasConsumer ? consumer({}) : {}) },
-        });
+          [],
+          durationMs,
+        );
       const rateOf = ({ producers }: LoadMeasurement): number => producers[0]?.acknowledgedPerSecond ?? 0;
       const load = loadAt(speeds);
-      const gainOf = (part: Part): number => rateOf(loadAt({ ...speeds, [part]: 2 * speeds[part] })) / rateOf(load);
+      const doubled = (part: Part): LoadMeasurement => loadAt({ ...speeds, [part]: 2 * speeds[part] });
+      const gainOf = (other: LoadMeasurement): number => rateOf(other) / rateOf(load);
       const { limit, tiedWith } = findBottleneck(load) ?? { limit: 'none', tiedWith: [] };
       expect(limit).not.toBe('none');
       const named = PART_OF[limit];
       if (named !== undefined && tiedWith.every((other) => PART_OF[other] === named)) {
-        expect(gainOf(named), `doubling ${named} for ${limit}`).toBeGreaterThan(1.1);
+        const faster = doubled(named);
+        // Another limit can be nearer than its gauge suggests: followers that catch up send more, smaller fetches.
+        const hasMoved = PART_OF[findBottleneck(faster)?.limit ?? 'none'] !== named;
+        expect(gainOf(faster), `doubling ${named} for ${limit}`).toBeGreaterThan(hasMoved ? 1.05 : 1.1);
         checked.named += 1;
       }
       const idle = (['card', 'disk', 'threads', 'cpu'] as const).find((part) =>
         load.gauges.every(({ resource, use }) => PART_OF[resource] !== part || use < 0.05),
       );
       if (idle === undefined) return;
-      expect(Math.abs(gainOf(idle) - 1), `doubling the idle ${idle}`).toBeLessThan(0.1);
+      expect(Math.abs(gainOf(doubled(idle)) - 1), `doubling the idle ${idle}`).toBeLessThan(0.1);
       checked.idle += 1;
     }),
     { numRuns: seedCount({ ci: 6, sweep: 150 }) },
   );
   expect(Math.min(checked.named, checked.idle)).toBeGreaterThan(1);
-}, 900_000);
+}, 1_800_000);

@@ -47,7 +47,8 @@ function holdsProducer(load: LoadMeasurement, producer: ProducerLoad, { resource
   const isLeader = producer.leaders.includes(host);
   if (resource === 'disk') return waitsNoticeably(load, host, 'diskWriteWaitUs');
   if (resource === 'requestThreads') return isLeader;
-  if (resource === 'producerCpu') return true;
+  // If compressed batches fill the buffer behind a busy connection, a faster CPU does not help.
+  if (resource === 'producerCpu') return producer.bufferUse < FULL || connectionUse(load, producer) < FULL;
   // A card is shared fairly, so it does not limit a connection that moves far less than one that keeps up.
   const isOutdone = load.producers.some(
     (other) =>
@@ -133,6 +134,12 @@ function connectionsOf({ brokers, producers }: LoadMeasurement, { leaders }: Pro
       };
     })
     .toSorted((a, b) => b.localShare + b.remoteShare - (a.localShare + a.remoteShare));
+}
+
+/** Returns the part of the time for which a leader has a request of the producer's busiest connection. */
+function connectionUse(load: LoadMeasurement, producer: ProducerLoad): number {
+  const [busiest] = connectionsOf(load, producer);
+  return busiest === undefined ? 0 : busiest.localShare + busiest.remoteShare;
 }
 
 /** Names what a producer's requests wait for although nothing is full. Its busiest connection sets the pace. */
