@@ -57,14 +57,19 @@ export async function readParagraphs(lesson: Lesson): Promise<readonly ShownPara
   const page = await openLesson(lesson);
   const guide = guideOf(page.playground);
   const current = (): OpenLesson => required(guide.store.getState().open, 'an open lesson');
+  const setAnswer = ({ chosen }: OpenLesson): void => guide.store.setState({ open: { ...current(), chosen } });
   const shown = new Map<string, ShownParagraph>();
   if (lesson.script === undefined) await page.until(() => expect(current().values).not.toEqual({}));
   while (textsOf('.lesson-remember').length === 0) {
     const open = current();
     const step = open.steps[open.at];
     if (step?.kind === 'reply' || step?.kind === 'explanation') await untilReplayed(page, open);
-    for (const [place, variant] of paragraphsOnPage(page, open))
+    for (const [place, variant] of paragraphsOnPage(page, open)) {
+      // The guide marks the reply to its own answer whenever readings arrive, so it must have the answer too.
+      setAnswer(variant);
       if (!shown.has(place)) shown.set(place, { place, ...(await readStage(page, variant)) });
+      setAnswer(open);
+    }
     showLookOfReply(page, open);
     answerQuestion();
     // The task may end while a page is read, and its verdict must not be passed.
