@@ -229,7 +229,7 @@ function hardwareOf({ card, disk, threads, cpu }: Speeds): Hardware {
   };
 }
 
-test('doubling the named resource raises the rate unless another is tied with it, and doubling an idle one does not', async () => {
+describe('doubling the named resource raises the rate unless another is tied with it, and doubling an idle one does not', async () => {
   const speed = fc.constantFrom(1, 2, 3, 30, 100);
   const clusters = fc.record({
     speeds: fc
@@ -241,8 +241,10 @@ test('doubling the named resource raises the rate unless another is tied with it
     hasConsumer: fc.boolean(),
   });
   const checked = { named: 0, idle: 0 };
-  await fc.assert(
-    fc.property(clusters, ({ speeds, assignment, acks, threads, hasConsumer }) => {
+  // Each cluster is a test of its own, because the sweep's clusters together take longer than a test may.
+  test.each(await fc.sample(clusters, { numRuns: seedCount({ ci: 6, sweep: 150 }) }))(
+    '%j',
+    ({ speeds, assignment, acks, threads, hasConsumer }) => {
       // With acks=1 the rate falls later, once the followers are so far behind that the leader reads from its disk.
       const durationMs = acks === '1' && assignment !== ONE_REPLICA ? 45_000 : 15_000;
       const loadAt = (all: Speeds): LoadMeasurement =>
@@ -279,8 +281,10 @@ test('doubling the named resource raises the rate unless another is tied with it
       if (idle === undefined) return;
       expect(Math.abs(gainOf(doubled(idle)) - 1), `doubling the idle ${idle}`).toBeLessThan(0.1);
       checked.idle += 1;
-    }),
-    { numRuns: seedCount({ ci: 6, sweep: 150 }) },
+    },
   );
-  expect(Math.min(checked.named, checked.idle)).toBeGreaterThan(1);
-}, 1_800_000);
+
+  test('the clusters above include both cases', () => {
+    expect(Math.min(checked.named, checked.idle)).toBeGreaterThan(1);
+  });
+});
