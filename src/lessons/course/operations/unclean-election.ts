@@ -5,7 +5,8 @@ import { WRITING } from '../../format/openings.ts';
 /** The first offset that broker 2 lacks when the lesson opens. */
 const MISSING = 'opening(logEndOffset("orders-0", 2))';
 const SAME_THERE = `value("orders-0", ${MISSING}, 1) == value("orders-0", ${MISSING}, 2)`;
-const REJECTED = 'RequestRefused error=OUT_OF_ORDER_SEQUENCE_NUMBER';
+/** This follows broker 2's rejection of a batch or, for a slower learner, the expiry of that batch. */
+const RENUMBERED = 'ProducerEpochBumped';
 const TRUNCATION = {
   until: 'firstAt("LogTruncated topic=orders brokerId=1")',
   shows: `logEndOffset("orders-0", 1) == ${MISSING}`,
@@ -155,11 +156,11 @@ export const uncleanElection: Lesson = {
       replay: { until: '0', shows: 'leader("orders-0") == -1' },
     },
     {
-      en: 'The producer numbers its records. Broker 2 lacked some earlier ones, so it rejected the next as out of order. The producer restarted its numbering and retried, but it never resends acknowledged records.',
-      ko: '프로듀서는 레코드에 시퀀스 번호를 붙입니다. 브로커 2에는 앞선 레코드가 빠져 있어서 다음 레코드를 순서가 맞지 않는다며 거부했습니다. 프로듀서는 번호를 새로 매겨 재시도했지만, 이미 ack를 받은 레코드는 다시 보내지 않습니다.',
-      holds: `count("${REJECTED}") > 0`,
+      en: 'The producer numbers its records, and a leader rejects a gap in the numbers as out of order. This producer restarted its numbering and carried on. It never resends acknowledged records, although broker 2 lacks some.',
+      ko: '프로듀서는 레코드에 시퀀스 번호를 붙이고, 리더는 번호가 건너뛰면 순서가 맞지 않는다며 거부합니다. 이 프로듀서는 번호를 새로 매기고 전송을 이어 갔습니다. 브로커 2에 없더라도 이미 ack를 받은 레코드는 다시 보내지 않습니다.',
+      holds: `count("${RENUMBERED}") > 0`,
       at: 'producer-1',
-      replay: { until: `firstAt("${REJECTED}")`, shows: `logEndOffset("orders-0", 2) == ${MISSING}` },
+      replay: { until: `firstAt("${RENUMBERED}")`, shows: `logEndOffset("orders-0", 2) == ${MISSING}` },
     },
     {
       en: 'Broker 2 wrote new records starting at offset {opening(logEndOffset("orders-0", 2))}. Broker 1 had different records from that offset on, which are drawn in red.',
