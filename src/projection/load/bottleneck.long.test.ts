@@ -284,7 +284,7 @@ describe('doubling the named resource raises the rate unless another is tied wit
     },
   );
 
-  test('the clusters above include both cases', () => {
+  test('the clusters above doubled both named and idle resources', () => {
     expect(Math.min(checked.named, checked.idle)).toBeGreaterThan(1);
   });
 });

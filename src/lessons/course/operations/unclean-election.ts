@@ -5,8 +5,8 @@ import { WRITING } from '../../format/openings.ts';
 /** The first offset that broker 2 lacks when the lesson opens. */
 const MISSING = 'opening(logEndOffset("orders-0", 2))';
 const SAME_THERE = `value("orders-0", ${MISSING}, 1) == value("orders-0", ${MISSING}, 2)`;
-/** This follows broker 2's rejection of a batch or, for a slower learner, the expiry of that batch. */
-const RENUMBERED = 'ProducerEpochBumped';
+/** The producer restarts its sequence numbers after broker 2 rejects a batch or, for a slower learner, after it expires. */
+const EPOCH_BUMP = 'ProducerEpochBumped';
 const TRUNCATION = {
   until: 'firstAt("LogTruncated topic=orders brokerId=1")',
   shows: `logEndOffset("orders-0", 1) == ${MISSING}`,
@@ -158,9 +158,9 @@ export const uncleanElection: Lesson = {
     {
       en: 'The producer numbers its records, and a leader rejects a gap in the numbers as out of order. This producer restarted its numbering and carried on. It never resends acknowledged records, although broker 2 lacks some.',
       ko: '프로듀서는 레코드에 시퀀스 번호를 붙이고, 리더는 번호가 건너뛰면 순서가 맞지 않는다며 거부합니다. 이 프로듀서는 번호를 새로 매기고 전송을 이어 갔습니다. 브로커 2에 없더라도 이미 ack를 받은 레코드는 다시 보내지 않습니다.',
-      holds: `count("${RENUMBERED}") > 0`,
+      holds: `count("${EPOCH_BUMP}") > 0`,
       at: 'producer-1',
-      replay: { until: `firstAt("${RENUMBERED}")`, shows: `logEndOffset("orders-0", 2) == ${MISSING}` },
+      replay: { until: `firstAt("${EPOCH_BUMP}")`, shows: `logEndOffset("orders-0", 2) == ${MISSING}` },
     },
     {
       en: 'Broker 2 wrote new records starting at offset {opening(logEndOffset("orders-0", 2))}. Broker 1 had different records from that offset on, which are drawn in red.',
